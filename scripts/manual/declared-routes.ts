@@ -13,6 +13,7 @@ import {
   type Route,
   ROUTE_LIST,
   SCOPES,
+  SITE_USER_ROUTES,
 } from "@quorumbook/node-server";
 import type { Repeat } from "@quorumbook/server-kit";
 import type { Schema } from "./fields.ts";
@@ -54,6 +55,7 @@ const BOOK_SUBJECTS = {
     /\/(?:table|seasons|missing-picks|rounds|standings|visit|picks|bulletin|allowance|overdue-results|proposal)|^\/api\/(?:members|results)/,
   "A game for points": /^\/api\/(?:round$|(?:admin\/)?points\/.*)|\/(?:pick|joker)$/,
   "A room": /\/room/,
+  "A site's book": /^\/api\/site\/.*/,
   Customers: /\/users|\/search|\/winners|\/customers/,
   "The house":
     /\/(?:book|bankroll|audit|statement|rules|inbox|approvals|proposals|gains|guards|freezes|emergency-stop|stops|today|months|reports|admin\/results)/,
@@ -76,6 +78,9 @@ const ACCOUNT_SUBJECTS = {
 export function bookRoutes(): Subjects {
   return bySubject<Route>(ROUTE_LIST, BOOK_SUBJECTS, repeatOf, (route, name) => [
     callersOf(route, !name.startsWith("GET ")),
+    ...(SITE_USER_ROUTES.has(name.replaceAll(/\{(\w+)\}/g, ":$1"))
+      ? ["The token of a site's user may call it."]
+      : []),
     ...("key" in route ? conditionsOfWrite(route) : []),
     ...("preview" in route ? ["It changes nothing."] : []),
     ...("shared" in route ? ["Its response has an `ETag`."] : []),

@@ -53,6 +53,7 @@ import type { KeyRing } from "./tokens/key-ring.ts";
 import { membersRoute } from "./tokens/members-route.ts";
 import { compileSerializer } from "./http/lazy-serializer.ts";
 import type { BookGuard } from "./backup/book-guard.ts";
+import { siteTokenRoute } from "./site-book/site-tokens.ts";
 
 /** Except for the site, the largest body that anybody has a reason to send is a name and two passwords. */
 const BODY_BYTES_MAX = 16_384;
@@ -106,8 +107,9 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   });
   await addSecurityHeaders(app, config.hsts);
   app.addHook("onRequest", (request, reply, proceed) => {
-    const isPreflight =
-      request.url.startsWith(`${PREFIX}/`) && allowOrigin(request, reply, config.apiOrigins);
+    // A browser runs the tag's modules only in a page whose origin is allowed.
+    const isForOthers = request.url.startsWith(`${PREFIX}/`) || request.url.startsWith("/embed/");
+    const isPreflight = isForOthers && allowOrigin(request, reply, config.apiOrigins);
     if (isPreflight) void reply.code(204).send();
     else proceed();
   });
@@ -120,6 +122,7 @@ export async function buildApp(options: AppOptions): Promise<Server> {
   guard?.addTo(app);
   operationsRoutes(app, services, options.jobs);
   nodeReportRoutes(app, services, guard);
+  siteTokenRoute(app, services, guard);
   internalRoomRoutes(app, services);
   waitingQuestionsRoute(app, services.waitingQuestions);
   feedsOrdersRoute(app, services);

@@ -42,6 +42,7 @@ export {
   invitationsUsedBy,
   makeKey,
   makeResetLink,
+  makeSiteKey,
   moveAccounts,
   recreateUser,
   replaceKeysNow,

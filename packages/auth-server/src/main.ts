@@ -16,6 +16,7 @@ import { CommandError, KeyStoreError, StoreError } from "./errors.ts";
 import { replaceKeysNow, rotateKeys } from "./rotate-keys.ts";
 import { describeRotation } from "./describe-rotation.ts";
 import { runAuth } from "./run-auth.ts";
+import { makeSiteKey } from "./site-book/site-key.ts";
 import { ROTATION_LEAD } from "./tokens/signing-keys.ts";
 
 const program = new Command("auth-server")
@@ -39,6 +40,13 @@ program
         ? `made ${result.username}, password ${result.password}`
         : `made ${result.username}`;
     process.stdout.write(`${options.json ? JSON.stringify(result) : text}\n`);
+  });
+
+program
+  .command("first-site-key")
+  .description("print the API key for a new site's book, or nothing if one was made before")
+  .action(async () => {
+    process.stdout.write(`${(await makeSiteKey(readStoreConfig(process.env), "first")) ?? ""}\n`);
   });
 
 program

@@ -24,6 +24,7 @@ export type { ClientMessage } from "./socket/socket-messages.ts";
 export { repeatOf, type Route, SCOPES } from "./contract/route.ts";
 export { ROUTE_LIST } from "./features/route-list.ts";
 export { isAllowed, ROLES } from "./security/roles.ts";
+export { SITE_USER_ROUTES } from "./security/site-access.ts";
 export { isInScope } from "./security/scopes.ts";
 export { customersAnswer, reportAnswer, todayAnswer } from "./features/business/answers.ts";
 export { DaybookKeeper } from "./features/business/daybook-keeper.ts";

@@ -205,3 +205,4 @@ export {
 export { visitPage } from "./visit-page.ts";
 export { allowOrigin, ORIGINS_FORM, parseOrigins, readOrigins } from "./other-origins.ts";
 export { withoutLinks } from "./without-links.ts";
+export { SITE_USER_ROLE } from "./site-user-role.ts";

@@ -37,6 +37,7 @@ async function takeSettings(): Promise<void> {
   const { adviseOn } = await import("./data-folder/this-book.ts");
   // These tell the machine's own settings from the cluster's.
   if (name === "start" || name === "service" || name === "settings") {
+    if (name === "start" && words.includes("--temporary")) return;
     // The file belongs to another book than a room.
     if (!words.includes("--room")) loadEnvFile(process.env);
   }
@@ -69,6 +70,7 @@ await runCommand("quorumbook", () =>
     throw withOwnerAdvice(error, readDataDir(process.env));
   }),
 );
-if (name === "start" && words[0] !== AWAIT_PERSON) keepContainerOpen(Number(process.exitCode), process.env);
+if (name === "start" && words[0] !== AWAIT_PERSON && !words.includes("--temporary"))
+  keepContainerOpen(Number(process.exitCode), process.env);
 // These may have given up on a folder that hangs.
 if (name === "settings" || name === "recover" || (command === undefined && process.exitCode)) endSoon();

@@ -35,7 +35,7 @@ export const systemCommands: readonly SystemCommand[] = [
   },
   {
     name: "init",
-    description: "set up a book for a club or an operator interactively",
+    description: "set up a book for a club, an operator or a site",
     run: async (words) => {
       const { initCommand } = await import("./init/init-command.ts");
       const { bookSettings } = await import("./cluster-machine/settings/book-settings.ts");

@@ -3,7 +3,7 @@ import { OPEN_LIST } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { CONFIRMATION_REFUSALS, type Routes } from "../contract/route.ts";
 import { DateTime, Id, Label, OrNull, PageQuery } from "../http/schemas.ts";
-import { SCOPES } from "../tokens/program-key.ts";
+import { SCOPES, SITE_SCOPE } from "../tokens/program-key.ts";
 
 export const KeyBody = Type.Object(
   {
@@ -19,7 +19,7 @@ export const KeyBody = Type.Object(
 export const KeyAnswer = Type.Object({
   id: Type.String(),
   name: Type.String(),
-  scope: Type.Enum(SCOPES, { description: OPEN_LIST }),
+  scope: Type.Enum([...SCOPES, SITE_SCOPE], { description: OPEN_LIST }),
   userId: Type.String(),
   username: Type.String(),
   createdAt: DateTime,

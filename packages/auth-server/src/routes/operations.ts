@@ -15,7 +15,7 @@ const PING_MS_MAX = 1_000;
 
 export function operationsRoutes(
   app: Server,
-  { accounts, accessTokens, sessions, metrics, registration }: Services,
+  { accounts, accessTokens, programKeys, sessions, metrics, registration }: Services,
   jobs: Jobs | undefined,
 ): void {
   app.get("/healthz", { schema: { hide: true } }, async () => ({ status: "ok" }));
@@ -28,7 +28,11 @@ export function operationsRoutes(
   app.get("/internal/revocations", { schema: revocations }, async (request, reply) => {
     reply.header("cache-control", "no-store");
     const { users, clock } = accounts;
-    const list = await listRevocations({ users, sessions, accessTokens }, clock, request.query.since);
+    const list = await listRevocations(
+      { users, sessions, accessTokens, programKeys },
+      clock,
+      request.query.since,
+    );
     return { ...list, ...(registration !== "open" && { restrictsSignUp: true as const }) };
   });
   app.get("/metrics", { schema: { hide: true } }, async (_request, reply) => {

@@ -61,6 +61,21 @@ export function sqlKeyRepository(database: SqlDatabase): KeyRepository {
         }));
       }),
 
+    endedSince: (scope, at) =>
+      guarded(database, async () => {
+        const rows = await queries
+          .selectFrom("program_keys")
+          .select(["id", "user_id", "ended_at"])
+          .where("scope", "=", scope)
+          .where("ended_at", ">=", at)
+          .execute();
+        return rows.map((row) => ({
+          id: row.id,
+          userId: String(row.user_id) as UserId,
+          endedAt: row.ended_at!,
+        }));
+      }),
+
     listUsedByStaff: (limit) =>
       guarded(database, async () => {
         const used = selectKeys(queries).where("users.role", "!=", "bettor").where("k.uses", ">", 0);

@@ -1,5 +1,5 @@
 // Access tokens: JWTs that game nodes verify with the public keys alone.
-import { AUTH_SERVER } from "@quorumbook/server-kit";
+import { AUTH_SERVER, SITE_USER_ROLE } from "@quorumbook/server-kit";
 import {
   createLocalJWKSet,
   importJWK,
@@ -48,6 +48,8 @@ export interface AccessTokens {
   ): Promise<IssuedToken>;
   /** Issues a token with which this server reads the book. It has no session, so this server itself refuses it. */
   issueOwn(role: User["role"]): Promise<string>;
+  /** Issues a token for a user of a site's book. Only game nodes take it. */
+  issueForSite(userId: string, sessionId: string): Promise<IssuedToken>;
   /** Returns undefined for every invalid token. @param mayBeExpired only to explain a refusal, never to grant access */
   verify(token: string, mayBeExpired?: boolean): Promise<TokenSession | undefined>;
   jwks(): { keys: PublicJwk[] };
@@ -107,6 +109,13 @@ export function createAccessTokens(
       return { accessToken: await sign(id, { ...claims, ...proof }, now, expiresIn), expiresIn };
     },
     issueOwn: (role) => sign(AUTH_SERVER, { role }, Math.floor(clock() / 1000), OWN_LIFETIME),
+    async issueForSite(userId, sid) {
+      const now = Math.floor(clock() / 1000);
+      return {
+        accessToken: await sign(userId, { role: SITE_USER_ROLE, sid }, now, lifetime),
+        expiresIn: lifetime,
+      };
+    },
     async verify(token, mayBeExpired = false) {
       try {
         const { payload } = await jwtVerify(token, currentVerifier(), {
@@ -120,6 +129,7 @@ export function createAccessTokens(
           if (mayBeExpired && error instanceof JWTExpired) return error;
           throw error;
         });
+        if (payload["role"] === SITE_USER_ROLE) return undefined;
         const userId = parseUserId(payload.sub ?? "");
         const { sid } = payload;
         return userId === undefined || typeof sid !== "string" ? undefined : { userId, sessionId: sid };

@@ -5,7 +5,9 @@ import { type UnixMillis, type UserId, unixMillis } from "../units.ts";
 import type { User } from "../contract/user.ts";
 
 export const SCOPES = ["prices", "results", "bets", "read", "feed", "cashier", "breaks", "games"] as const;
-export type Scope = (typeof SCOPES)[number];
+/** No request can create a key with this scope: see `site-book/site-key.ts`. */
+export const SITE_SCOPE = "site";
+export type Scope = (typeof SCOPES)[number] | typeof SITE_SCOPE;
 
 const DAY_MS = 86_400_000;
 const DAYS_DEFAULT = 90;
@@ -49,6 +51,8 @@ export interface KeyRepository {
     keyHashes: readonly string[],
     at: UnixMillis,
   ): Promise<readonly { keyHash: string; endedAt: number }[]>;
+  /** The keys of that scope that were revoked at this time or later. */
+  endedSince(scope: Scope, at: number): Promise<readonly { id: number; userId: UserId; endedAt: number }[]>;
   /** The staff's keys that were used and that nobody has ended, expired ones included, the earliest end first. */
   listUsedByStaff(limit: number): Promise<readonly ProgramKey[]>;
   addUses(keyHash: string, uses: number, at: UnixMillis): Promise<void>;
@@ -69,4 +73,9 @@ export function generateKey(): string {
 
 export function hashKey(key: string): string {
   return hash("sha256", key);
+}
+
+/** The tokens that a site's key has made share this session, so they end with that key. */
+export function sessionOfKey(id: number): string {
+  return `key-${id}`;
 }

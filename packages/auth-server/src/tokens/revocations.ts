@@ -4,6 +4,7 @@ import type { SessionRepository } from "../sessions/session-repository.ts";
 import type { Clock, UserId } from "../units.ts";
 import type { UserRepository } from "../users/user-repository.ts";
 import type { AccessTokens } from "./access-tokens.ts";
+import { type KeyRepository, sessionOfKey, SITE_SCOPE } from "./program-key.ts";
 import { CLOCK_SKEW_MS } from "./signing-keys.ts";
 
 /** A request in the inbox ends with its author's logins. So a node that starts gets the users of this long, and keeps them. */
@@ -35,11 +36,12 @@ interface Sources {
   readonly users: UserRepository;
   readonly sessions: SessionRepository;
   readonly accessTokens: AccessTokens;
+  readonly programKeys: KeyRepository;
 }
 
 /** @param since the caller already has the sessions that ended earlier */
 export async function listRevocations(
-  { users, sessions, accessTokens }: Sources,
+  { users, sessions, accessTokens, programKeys }: Sources,
   clock: Clock,
   since = 0,
 ): Promise<Revocations> {
@@ -47,7 +49,12 @@ export async function listRevocations(
   const accessLifeMs = accessTokens.lifetime * 1000;
   const oldest = at - accessLifeMs - CLOCK_SKEW_MS;
   // Servers' clocks differ, and a transaction may be seen later than its time says.
-  const ended = await sessions.endedSince(Math.max(oldest, since - CLOCK_SKEW_MS));
+  const from = Math.max(oldest, since - CLOCK_SKEW_MS);
+  const ofKeys = await programKeys.endedSince(SITE_SCOPE, from);
+  const ended = [
+    ...(await sessions.endedSince(from)),
+    ...ofKeys.map(({ id, userId, endedAt }) => ({ id: sessionOfKey(id), userId, endedAt })),
+  ];
   const found = await users.revocations(
     Math.max(at - APPROVAL_LIFE_MS, Math.min(oldest, since - CLOCK_SKEW_MS)),
   );

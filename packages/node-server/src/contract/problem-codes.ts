@@ -78,6 +78,19 @@ export const PROBLEMS = {
     advice:
       "Show the customer `verificationText` of `GET /api/auth/site`. They are in the admins' inbox until one decides.",
   },
+  user_blocked: {
+    status: 403,
+    title: "The user is blocked",
+    cause: "In a site's book, the user is blocked or erased, or the account belongs to staff.",
+    advice: "The site's back end can unblock a user with `PUT /api/site/users/{id}`.",
+  },
+  account_not_empty: {
+    status: 409,
+    title: "The account is not empty",
+    cause: "A site's user cannot be erased while they have coins, a debt or an open bet.",
+    advice:
+      "Block the user, and wait for their results. Then withdraw their coins, or cover their debt with a credit.",
+  },
   not_found: {
     status: 404,
     title: "There is nothing here",

@@ -240,7 +240,7 @@ function problemOf(rejection: Rejection): Refusal {
       return {
         code,
         detail:
-          "The book was restored. Withdrawals wait until you have run: quorumbook reconcile STATEMENT.csv",
+          "The book was restored. Withdrawals wait until you have run: quorumbook reconcile STATEMENT.csv. In a site's book, bets wait too, and the site's back end ends the hold.",
       };
     case "customer_in_debt":
       return {
@@ -306,6 +306,10 @@ function problemOf(rejection: Rejection): Refusal {
       const dueAt = timeToWire(rejection.dueAt);
       return { code, detail: `The next allowance is due at ${dueAt}.`, facts: { dueAt } };
     }
+    case "user_blocked":
+      return { code, detail: "This account is blocked, or is not that of one of the site's users." };
+    case "account_not_empty":
+      return { code, detail: "The user still has coins, a debt or an open bet, so nothing was erased." };
     case "not_verified":
       return {
         code,

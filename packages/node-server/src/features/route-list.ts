@@ -46,6 +46,7 @@ import { FREEZE_ROUTES } from "./freezes/contract.ts";
 import { WINNER_ROUTES } from "./winners/contract.ts";
 import { REVIEW_ROUTES } from "./reviews/contract.ts";
 import { STOP_ROUTES } from "./stops/contract.ts";
+import { SITE_BOOK_ROUTES } from "./site-book/contract.ts";
 
 export const ROUTE_LIST = [
   ACCOUNT_ROUTES,
@@ -98,4 +99,5 @@ export const ROUTE_LIST = [
   WINNER_ROUTES,
   BUSINESS_ROUTES,
   MONTH_ROUTES,
+  SITE_BOOK_ROUTES,
 ] as const;

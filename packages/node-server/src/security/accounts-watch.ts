@@ -3,6 +3,7 @@
 // It passes the guards on, and learns whether the settings of auth-server ask for passkeys.
 // The leader also reports the members, so that the signing keys are rotated when one has left.
 import type { Book } from "@quorumbook/betting-core";
+import { loginIdsOf } from "@quorumbook/betting-core/internal";
 import type { Job } from "@quorumbook/server-kit";
 import type { AccountsComparison } from "./accounts-witness.ts";
 import type { PostToAuth } from "./auth-link.ts";
@@ -115,6 +116,6 @@ export class AccountsWatch {
 
 export function firstCustomersOf(book: Book, count: number): string[] {
   const ids: string[] = [];
-  for (const id of book.index === 0 ? [] : book.userIds()) if (ids.push(id) === count) break;
+  for (const id of book.index === 0 ? [] : loginIdsOf(book)) if (ids.push(id) === count) break;
   return ids;
 }

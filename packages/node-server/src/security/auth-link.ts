@@ -17,7 +17,8 @@ export type PostToAuth = (
     | "staff"
     | "bettors"
     | "guests"
-    | "persons",
+    | "persons"
+    | "site-token",
   body: object,
   timeoutMs?: number,
 ) => Promise<unknown>;

@@ -17,6 +17,8 @@ export interface Identity {
   readonly isStaffAsBettor?: true;
   /** Set for staff who have their role by a password alone. */
   readonly isUnproved?: true;
+  /** Set for a user of a site's book, whose token the site's key has made. */
+  readonly isSiteUser?: true;
   /** The key of a program, as its owner sees it. */
   readonly programKey?: { readonly id: number; readonly name: string };
   /** Set for the key of the server's own feeds, whose account auth-server has marked. */
@@ -34,10 +36,10 @@ export function isStaff({ role, isStaffAsBettor }: Identity): boolean {
 }
 
 /** Only for a token that is valid in every other way. */
-export function expiredToken(): ProblemError {
+export function expiredToken({ isSiteUser }: Identity): ProblemError {
   return new ProblemError({
     code: "unauthenticated",
-    detail: "The access token has expired. Get a new one with POST /api/auth/refresh, or log in again.",
+    detail: `The access token has expired. Get a new one ${isSiteUser ? "from the site's back end" : "with POST /api/auth/refresh, or log in again"}.`,
   });
 }
 

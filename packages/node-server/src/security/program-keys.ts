@@ -20,6 +20,9 @@ const KNOWN_MAX = 5_000;
 /** Answers carry a warning during the last two weeks of a key. */
 const ENDS_SOON_MS = 14 * 86_400_000;
 
+/** A bot on an admin's account must not receive the admins' messages, and the account of the site's key is no admin. */
+const ROLE_OF_SCOPE: Readonly<Partial<Record<Scope, Role>>> = { bets: "bettor", site: "admin" };
+
 const guard = compileGuard(
   Type.Object({
     valid: Type.Array(
@@ -197,8 +200,7 @@ export class ProgramKeys {
     const valid = answer.valid.filter(hasKnownRights).map(
       ({ keyHash, userId: user, role, scope, expiresAt, id, name, isOwnFeed }): Identity => ({
         userId: userId(user),
-        // A bot on an admin's account must not receive the admins' messages.
-        role: scope === "bets" ? "bettor" : role,
+        role: ROLE_OF_SCOPE[scope] ?? role,
         ...(scope === "bets" && role !== "bettor" && { isStaffAsBettor: true }),
         programKey: { id, name },
         ...(isOwnFeed === true && { isOwnFeed }),

@@ -2,6 +2,12 @@
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { Scope } from "../contract/route.ts";
 
+/** A key may also do all that these other scopes allow. */
+const INCLUDED: Readonly<Partial<Record<Scope, readonly Scope[]>>> = {
+  feed: ["prices"],
+  site: ["games", "feed", "prices", "results"],
+};
+
 /**
  * @param action what the caller tries, for the message
  * @throws ProblemError `forbidden` if the caller uses a key whose scope is not among those allowed
@@ -21,5 +27,6 @@ export function requireScope(
 
 /** @param scope undefined for a person's token, which no scope limits */
 export function isInScope(scope: Scope | undefined, allowed: readonly Scope[]): boolean {
-  return scope === undefined || allowed.includes(scope) || (scope === "feed" && allowed.includes("prices"));
+  if (scope === undefined || allowed.includes(scope)) return true;
+  return INCLUDED[scope]?.some((included) => allowed.includes(included)) === true;
 }

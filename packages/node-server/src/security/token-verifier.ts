@@ -1,6 +1,6 @@
 // Verifies access tokens with auth-server's public keys. A game node cannot create tokens.
 import { userId } from "@quorumbook/betting-core";
-import type { Job } from "@quorumbook/server-kit";
+import { type Job, SITE_USER_ROLE } from "@quorumbook/server-kit";
 import {
   createRemoteJWKSet,
   type CryptoKey,
@@ -234,7 +234,7 @@ export class TokenVerifier {
     this.#refuseRevoked(identity);
     // The key may have been withdrawn during the check.
     if (!this.#isKnown(identity.keyId)) throw unauthenticated();
-    if (identity.expiresAt <= now) throw expiredToken();
+    if (identity.expiresAt <= now) throw expiredToken(identity);
     this.#signers.add(identity.keyId);
     this.#cache.set(token.slice(-NAME_LENGTH), { token, identity });
     if (++this.#added % TRIM_EVERY === 0) this.#trim(now);
@@ -296,11 +296,13 @@ export class TokenVerifier {
 
 function identityOf(payload: JWTPayload, keyId = ""): Identity {
   const { sub, role: claimed, staff, unproved, iat = 0, exp = 0, sid } = payload;
-  const role = ROLES.find((known) => known === claimed);
+  const isSiteUser = claimed === SITE_USER_ROLE;
+  const role = isSiteUser ? "bettor" : ROLES.find((known) => known === claimed);
   if (role === undefined || typeof sub !== "string") throw unauthenticated();
   return {
     userId: userId(sub),
     role,
+    ...(isSiteUser && { isSiteUser }),
     ...(staff === true && { isStaffAsBettor: true }),
     ...(unproved === true && { isUnproved: true }),
     ...(typeof sid === "string" && { sessionId: sid }),

@@ -54,7 +54,7 @@ export class SocketBets {
     try {
       if (identity === undefined || services.users.isRevoked(identity)) throw unauthenticated();
       if (identity.expiresAt <= now())
-        throw identity.scope === undefined ? expiredToken() : unauthenticated();
+        throw identity.scope === undefined ? expiredToken(identity) : unauthenticated();
       const current = identity.scope === undefined ? identity : services.programKeys.use(identity.keyId);
       authorize(services, current, PLACE_BET, () => ({ address, userAgent, token }));
       if (this.#waiting > WAITING_MAX) throw new ProblemError(TOO_MANY);

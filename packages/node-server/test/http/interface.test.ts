@@ -203,6 +203,9 @@ describe("every route", () => {
   // These reach the log only where the book differs: see integration/payments, system's integration/room, http/emergency-stop and retries.
   const COMPARING = [
     "/api/room/refill",
+    "/api/site/tokens",
+    "/api/site/users/1",
+    "/api/site/end-hold",
     "/api/admin/payments/report",
     "/api/admin/payments/reconcile",
     "/api/admin/emergency-stop/end",

@@ -7,6 +7,7 @@ import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { type Answer, freshKey, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
 import { type Body, Scene, type Write } from "./scene.ts";
 import { BOOKS, type Case, WITHOUT_EFFECT } from "./writes.ts";
+import { SITE_KEY } from "../support/site-node.ts";
 
 const WRITES = new Map(
   ROUTE_LIST.flatMap((routes) => Object.entries(routes as Record<string, RouteConfig>)).filter(
@@ -36,7 +37,7 @@ async function play(
 ): Promise<void> {
   const [[write, later], key] = [await make(scene), freshKey()];
   expect(write[0]).toMatch(new RegExp(`^${name.replaceAll(/:\w+/g, "[^/]+")}$`));
-  await scene.must("GET /api/balance", undefined, write[2]);
+  if (write[2] !== SITE_KEY) await scene.must("GET /api/balance", undefined, write[2]);
   const retryChangesNothing = async (): Promise<void> => {
     const before = await scene.state();
     try {

@@ -8,6 +8,7 @@ import { HOUR } from "../support/match-day.ts";
 import { expectProblem, freshKey, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
 import { BOB, Scene, type Write } from "./scene.ts";
 import { BOOKS } from "./writes.ts";
+import { SITE_KEY } from "../support/site-node.ts";
 
 const ROUTES = new Map(ROUTE_LIST.flatMap((routes) => Object.entries(routes as Record<string, RouteConfig>)));
 const GIVEN_UP = { status: "rejected", code: "given_up" };
@@ -26,8 +27,13 @@ function sceneWith(options: MemoryNodeOptions): () => Scene {
   return () => scene;
 }
 
+/** It opens the sender's account. */
+function firstReadOf([, , as]: Write): Write {
+  return [as === SITE_KEY ? "GET /api/site/users" : "GET /api/balance", undefined, as];
+}
+
 async function expectLateCopyToDoNothing(s: Scene, write: Write, send: () => ReturnType<Scene["send"]>) {
-  await s.must("GET /api/balance", undefined, write[2]);
+  await s.must(...firstReadOf(write));
   const before = await s.state();
   const late = await send();
   const after = await s.state();
@@ -52,7 +58,7 @@ describe.each(BOOKS)("in $name", ({ options, cases }) => {
     it.each(replayed)("%s ends in yes or no", async (name, make) => {
       const s = scene();
       const [[write], lost, key] = [await make(s), freshKey(), freshKey()];
-      await s.must("GET /api/balance", undefined, write[2]);
+      await s.must(...firstReadOf(write));
       expect(await s.giveUp(write, lost)).toEqual(GIVEN_UP);
       await expectLateCopyToDoNothing(s, write, () => s.send(write, lost));
       expect(await s.giveUp(write, lost)).toEqual(GIVEN_UP);

@@ -8,6 +8,7 @@ import { injectFault } from "../support/inject-fault.ts";
 import { HOUR } from "../support/match-day.ts";
 import { freshKey } from "../support/memory-node.ts";
 import { type Body, reason, type Scene, type Write } from "./scene.ts";
+import { SITE_KEY, siteOptions } from "../support/site-node.ts";
 
 /** It sets the scene, and returns the two writes. The later one may depend on the response to the first. */
 export type Case = (s: Scene) => Promise<readonly [Write, Write | ((first: Body) => Write | Promise<Write>)]>;
@@ -585,6 +586,35 @@ const ROOM: Record<string, Case> = {
   },
 };
 
+const bySite = (request: string, body?: object): Write => [request, body, SITE_KEY];
+
+const SITE: Record<string, Case> = {
+  "POST /api/site/tokens": async () => [
+    bySite("POST /api/site/tokens", { userId: "ann", name: "Ann" }),
+    bySite("POST /api/admin/users/ann/credit", { amount: 1, reason }),
+  ],
+  "PUT /api/site/users/:id": async () =>
+    pair("PUT /api/site/users/bob", { blocked: true }, { blocked: false }, SITE_KEY),
+  "DELETE /api/site/users/:id": async () => [
+    bySite("DELETE /api/site/users/cy"),
+    bySite("PUT /api/site/users/cy", { blocked: false }),
+  ],
+  async "POST /api/site/end-hold"(s) {
+    const name = {
+      type: "nameBook",
+      actor: SYSTEM,
+      completeUntil: s.book.at,
+      dropped: [],
+      droppedCount: 0,
+    } as const;
+    for (const bookId of ["a".repeat(16), s.node.node.services.bookId ?? "b".repeat(16)])
+      await s.node.log.submit({ ...name, bookId });
+    await s.pass(HOUR);
+    const lacksUntil = new Date(s.book.restores().at(-1)!.lacksUntil).toISOString();
+    return [bySite("POST /api/site/end-hold", { lacksUntil }), bySite("DELETE /api/site/users/dan")];
+  },
+};
+
 const VERSIONS: Record<string, Case> = {
   "POST /api/cluster/version": async (s) => [
     ["POST /api/cluster/version", { version: BOOK_VERSION }],
@@ -640,5 +670,6 @@ export const BOOKS = [
     options: { isRoom: true, rules: { welcome: { ...GIFT, amount: 100 }, payments: "none", table: true } },
     cases: ROOM,
   },
+  { name: "a site's book", options: siteOptions(async () => "token"), cases: SITE },
   { name: "an older book", options: { version: BOOK_VERSION - 1 }, cases: VERSIONS },
 ];

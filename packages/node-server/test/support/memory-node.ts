@@ -219,7 +219,9 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
       self.call("POST", url, { key: freshKey(), ...call, ...(body === undefined ? {} : { body }) }),
     async call(method, url, { as, role, body, key, headers = {} } = {}) {
       const token =
-        as === undefined ? undefined : await self.token(as, role ?? (as === "admin" ? "admin" : "bettor"));
+        as === undefined || as.startsWith("qbk_")
+          ? as
+          : await self.token(as, role ?? (as === "admin" ? "admin" : "bettor"));
       send ??= carrier() === "uws" || options.throughSocket === true ? sender(await port()) : injector(node);
       const answer = await send({
         method,

@@ -9,10 +9,16 @@ export function isRoom(env: NodeJS.ProcessEnv): boolean {
   return env["QUORUMBOOK_ROOM"] === "1";
 }
 
+/** Whether the settings would open a site's book. */
+export function isSite(env: NodeJS.ProcessEnv): boolean {
+  return /"site"\s*:\s*\{/.test(env["QUORUMBOOK_RULES"] ?? "");
+}
+
 /** `init` always names the book, and chooses other payments than `self`. Either is enough, because people edit its file. */
 export function isSetUp(env: NodeJS.ProcessEnv): boolean {
   return (
     Boolean(env["QUORUMBOOK_SITE_NAME"]) ||
+    isSite(env) ||
     (!isRoom(env) && OTHER_PAYMENTS.test(env["QUORUMBOOK_RULES"] ?? ""))
   );
 }

@@ -3,7 +3,7 @@ import type { RulesChange } from "@quorumbook/betting-core";
 import { recommendedFor } from "@quorumbook/betting-core/internal";
 
 export interface Habit {
-  readonly kinds: readonly ("club" | "operator")[];
+  readonly kinds: readonly ("club" | "operator" | "site")[];
   /** One sentence, which `init` prints. */
   readonly does: string;
   /** Rules for the new book. One that older books should adopt too belongs in `RECOMMENDED_RULES`. */
@@ -18,7 +18,7 @@ const TIME_ZONE = Intl.supportedValuesOf("timeZone").includes(OWN_ZONE) ? OWN_ZO
 
 /** A book that exists keeps its nodes, so it does not get this one. */
 export const ONE_NODE: Habit = {
-  kinds: ["club", "operator"],
+  kinds: ["club", "operator", "site"],
   variables: { QUORUMBOOK_NODES: "1" },
   does: "This machine runs one node, in one small process.",
 };

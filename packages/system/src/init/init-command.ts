@@ -45,6 +45,7 @@ import {
 } from "./questions.ts";
 import { replaceSettings, settingsToKeep } from "./replace-file.ts";
 import { fileOf } from "./settings-file.ts";
+import { checkSite, SITE_QUESTIONS, siteInWords } from "./site-questions.ts";
 
 const command = () =>
   ownCommand("init")
@@ -54,7 +55,13 @@ const command = () =>
     .option("--name <name>", "the book's name (Quorumbook)")
     .option(
       "--kind <kind>",
-      "club: play money, a leaderboard, an allowance and invitations (the default); operator: money through a cashier, no gift, a second factor for staff",
+      "club: play money, a leaderboard, an allowance and invitations (the default); operator: money through a cashier, no gift, a second factor for staff; site: the users and coins of your own site",
+    )
+    .option("--origins <list>", "the addresses of a site's pages, such as https://fans.example")
+    .option("--coins <name>", "what a site calls its coins (coins)")
+    .option(
+      "--stake <amount>",
+      "a site's usual stake, from which depths, limits and the house's money follow (100)",
     )
     .option(
       "--game <game>",
@@ -71,7 +78,7 @@ const command = () =>
     )
     .option(
       "--backup <place>",
-      "where the continuous backup goes: a folder on another disk, or s3://bucket/prefix; an operator needs it, or must type none (none)",
+      "where the continuous backup goes: a folder on another disk, or s3://bucket/prefix; an operator or a site needs it, or must type none (none)",
     )
     .option(
       "--admins <count>",
@@ -128,6 +135,8 @@ export async function initCommand(
     !env["QUORUMBOOK_BANKROLL"] &&
     (!old["QUORUMBOOK_BANKROLL"] || currency !== (kept.currency ?? "EUR"));
   const { answers, keys } = await ask(options, env, terminal, { kept, hasBook, needsBankroll });
+  checkSite(answers, options, { hasBook, keptKind: kept.kind });
+  const isNewSite = answers.kind === "site" && !hasBook;
   const isSameKind = answers.kind === kept.kind;
   const game = gameOf(options.get("game") ?? (answers.game === kept.game ? undefined : answers.game));
   if (game !== undefined && answers.kind !== "club") throw new CommandError("--game is only for --kind club");
@@ -136,9 +145,9 @@ export async function initCommand(
     throw new CommandError(
       "a book for real money measures its risk against its bankroll. Add --bankroll with the amount that the house has set aside, such as --bankroll 50000",
     );
-  if (isNewOperator && answers.backup === "" && !decidesBackup(env))
+  if ((isNewOperator || isNewSite) && answers.backup === "" && !decidesBackup(env))
     throw new CommandError(
-      "a book for real money needs a backup. Add --backup with a folder on another disk, or s3://bucket/prefix. To do without one, add --backup none",
+      `${isNewSite ? "a site's book" : "a book for real money"} needs a backup. Add --backup with a folder on another disk, or s3://bucket/prefix. To do without one, add --backup none`,
     );
   const place = answers.backup === "none" ? "" : answers.backup;
   const isRecommended = options.has("recommended") || !(options.has("no-recommended") || isSameKind);
@@ -171,6 +180,7 @@ export async function initCommand(
   if (game !== undefined) terminal.output.write(`${game.does}\n`);
   const inWords = [
     ...(isNewOperator && !isSameKind ? realMoneyInWords(hasPolicy) : []),
+    ...(isNewSite ? siteInWords(answers) : []),
     ...habitsInWords(habits, game),
   ];
   if (inWords.length > 0)
@@ -200,6 +210,10 @@ export async function initCommand(
     );
   if (answers.kind === "operator")
     terminal.output.write("Real money needs a licence. Read docs/start/operator.md first.\n");
+  if (isNewSite)
+    terminal.output.write(
+      "The first start prints your site's API key. Coins that are worth money may need a licence. Read docs/guides/your-own-site.md.\n",
+    );
   const write = (text: string) => void terminal.output.write(text);
   if (
     options.has("try") &&
@@ -247,7 +261,7 @@ async function ask(
 ) {
   const answers: Partial<Answers> = {};
   const wrong = ({ flag, form }: Question, typed: string) => `--${flag} must be ${form}, not "${typed}"`;
-  for (const question of [...QUESTIONS, BACKUP, ADMINS, BANKROLL]) {
+  for (const question of [...QUESTIONS, ...SITE_QUESTIONS, BACKUP, ADMINS, BANKROLL]) {
     const typed = options.get(question.flag);
     if (typed === undefined) continue;
     const answer = question.read(cleanText(typed));
@@ -304,6 +318,12 @@ async function ask(
     for (const question of QUESTIONS) {
       if (isPerson && answers.kind === "club") await askOrganiser(question);
       const isSource = question.flag === "feeds";
+      if (answers.kind === "site" && question.flag === "currency") {
+        for (const one of SITE_QUESTIONS) answers[one.flag] ??= await answerTo(one, one.fallback(answers));
+        answers.currency = "XXX";
+      }
+      // A site opens its own questions, unless an option names feeds.
+      if (answers.kind === "site" && isSource) answers.feeds ??= kept.feeds ?? "";
       let given = answers[question.flag];
       if (isSource && given === undefined && lines !== undefined)
         write(sourcesInWords(answers.kind === "club" ? "club" : "operator", answers.game !== "score"));
@@ -318,11 +338,14 @@ async function ask(
         }
       } while (keys === undefined);
     }
-    const mustType = answers.kind === "operator" && !hasBook && !decidesBackup(env);
+    const mustType = answers.kind !== "club" && !hasBook && !decidesBackup(env);
     const backup = mustType
       ? { ...BACKUP, read: (typed: string) => BACKUP.read(typed) || undefined }
       : BACKUP;
-    answers.backup ??= isPerson ? await answerTo(backup, BACKUP.fallback(answers)) : (kept.backup ?? "");
+    answers.backup ??=
+      isPerson || answers.kind === "site"
+        ? await answerTo(backup, BACKUP.fallback(answers))
+        : (kept.backup ?? "");
     if (answers.kind === "operator" && !hasBook) {
       const usual = ADMINS.fallback(answers);
       answers.admins ??= isPerson ? await answerTo(ADMINS, usual) : (kept.admins ?? usual);

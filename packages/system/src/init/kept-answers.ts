@@ -5,6 +5,7 @@ export type Settings = Readonly<Record<string, string | undefined>>;
 
 interface FirstRules {
   readonly payments?: string;
+  readonly site?: { readonly coins?: string; readonly stake?: number };
   readonly currency?: { readonly code?: string };
   readonly points?: { readonly pick?: string } | null;
 }
@@ -19,8 +20,9 @@ export function rulesIn(settings: Settings): FirstRules {
 }
 
 export function answersIn(old: Settings): Partial<Answers> {
-  const { payments, currency, points } = rulesIn(old);
-  const kind = payments === "cashier" ? "operator" : payments === "none" ? "club" : undefined;
+  const { payments, currency, points, site } = rulesIn(old);
+  const ofPayments = payments === "cashier" ? "operator" : payments === "none" ? "club" : undefined;
+  const kind = site ? "site" : ofPayments;
   const secondPerson = old["QUORUMBOOK_SECOND_PERSON"] || undefined;
   // In a file that describes a book, a missing line is an answer too.
   const none = kind === undefined ? undefined : "";
@@ -29,6 +31,9 @@ export function answersIn(old: Settings): Partial<Answers> {
     kind,
     game: kind === "club" ? (points ? (points.pick ?? "result") : "money") : undefined,
     currency: currency?.code,
+    origins: old["QUORUMBOOK_API_ORIGINS"] || undefined,
+    coins: site?.coins,
+    stake: site?.stake?.toString(),
     domain: old["QUORUMBOOK_DOMAIN"] ?? none,
     host: old["QUORUMBOOK_BIND"] ?? none,
     feeds: old["QUORUMBOOK_FEEDS"] ?? none,

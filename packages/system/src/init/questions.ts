@@ -8,7 +8,19 @@ import { defaultReach } from "./default-reach.ts";
 import { CLUB_SOURCE, feedsOfNumbers } from "./init-sources.ts";
 
 export type Answers = Record<
-  "name" | "kind" | "game" | "currency" | "domain" | "host" | "feeds" | "backup" | "admins" | "bankroll",
+  | "name"
+  | "kind"
+  | "game"
+  | "currency"
+  | "domain"
+  | "host"
+  | "feeds"
+  | "backup"
+  | "admins"
+  | "bankroll"
+  | "origins"
+  | "coins"
+  | "stake",
   string
 >;
 
@@ -35,10 +47,10 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     flag: "kind",
-    text: "Is it for a club (points or play money) or an operator (real money)?",
-    form: "club or operator",
+    text: "Is it for a club (points or play money), an operator (real money) or a site (its own users and coins)?",
+    form: "club, operator or site",
     fallback: () => "club",
-    read: (typed) => wordAmong(["club", "operator"], typed),
+    read: (typed) => wordAmong(["club", "operator", "site"], typed),
   },
   {
     flag: "currency",
@@ -73,8 +85,8 @@ export const BACKUP: Question = {
   flag: "backup",
   text: BACKUP_QUESTION,
   form: BACKUP_FORM,
-  // A book for real money goes without a backup only if somebody types that.
-  fallback: ({ kind }) => (kind === "operator" ? "" : "none"),
+  // A book for real money or a site's coins goes without a backup only if somebody types that.
+  fallback: ({ kind }) => (kind === "club" ? "none" : ""),
   read: (typed) => (typed !== "" && readBackupPlace(typed) === "" ? "none" : readBackupPlace(typed)),
 };
 

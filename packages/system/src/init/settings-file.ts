@@ -12,6 +12,8 @@ const OF_A_CLUB = [
   CLUB_DOORS,
   ...RECOMMENDED.filter(({ kinds }) => !kinds.includes("operator")).map(({ variables = {} }) => variables),
 ].flatMap(Object.keys);
+/** These would suit only one of the two, if a file changes between a site's book and another kind. */
+const OF_ONE_KIND = /^QUORUMBOOK_(?:REGISTRATION|BANKROLL|FUND|SECOND_PERSON)$/;
 const OF_A_NEW_BOOK = new Set(["QUORUMBOOK_BANKROLL", "QUORUMBOOK_FUND", "QUORUMBOOK_RULES"]);
 
 interface Choices {
@@ -44,18 +46,20 @@ function settingsOf({ answers, habits, others, old, hasBook }: Choices): Setting
   const before = answersIn(old);
   const isSameKind = kind === before.kind;
   const wasClub = before.kind === "club" && !isSameKind;
+  const isOutdated = (setting: string): boolean =>
+    (wasClub && OF_A_CLUB.includes(setting)) ||
+    (!isSameKind && [kind, before.kind].includes("site") && OF_ONE_KIND.test(setting));
   return {
     ...(kind === "club" && !isSameKind && CLUB_DOORS),
-    ...Object.fromEntries(
-      Object.entries(old).filter(([setting]) => !(wasClub && OF_A_CLUB.includes(setting))),
-    ),
+    ...Object.fromEntries(Object.entries(old).filter(([setting]) => !isOutdated(setting))),
+    ...(kind === "site" && { QUORUMBOOK_REGISTRATION: "closed", QUORUMBOOK_API_ORIGINS: answers.origins }),
     QUORUMBOOK_SITE_NAME: name,
     QUORUMBOOK_DOMAIN: domain,
     QUORUMBOOK_BIND: host,
     QUORUMBOOK_FEEDS: feeds,
     QUORUMBOOK_BACKUP_URL: "",
     QUORUMBOOK_BACKUP_KEY: "",
-    QUORUMBOOK_NO_BACKUP: kind === "operator" && answers.backup === "none" ? "1" : "",
+    QUORUMBOOK_NO_BACKUP: kind !== "club" && answers.backup === "none" ? "1" : "",
     ...others,
     ...(admins !== "" && admins !== before.admins && { QUORUMBOOK_SECOND_PERSON: guardOf(answers, hasBook) }),
     ...Object.fromEntries(habits.flatMap(({ variables = {} }) => Object.entries(variables))),
@@ -71,7 +75,12 @@ function guardOf({ kind, admins }: Answers, hasBook: boolean): string {
   return admins === "2" ? "settle,void,bankroll" : "";
 }
 
-function rulesOf({ kind, currency: code }: Answers, habits: readonly Habit[], old?: Settings): object {
+function rulesOf(
+  { kind, currency: code, coins, stake }: Answers,
+  habits: readonly Habit[],
+  old?: Settings,
+): object {
+  if (kind === "site") return { ...(old && rulesIn(old)), site: { coins, stake: Number(stake) } };
   const exponent = decimalsOf(code);
   const amount = ALLOWANCE_MAJOR_UNITS * 10 ** exponent;
   const kept = old && rulesIn(old);

@@ -43,6 +43,7 @@ export const OUTPUT_KINDS: Readonly<Record<Exclude<OutputKind, "finish">, readon
     "keys create",
     "recreate-user",
     "reset-link",
+    "site-key",
   ],
 };
 

@@ -15,7 +15,7 @@ export const COMMAND_GROUPS: ReadonlyMap<string, readonly string[]> = new Map(
     "Resume service on a running book": "lift-hold accept-store carry-over set-aside freezes unfreeze",
     "Inspect a node's files": "log replay bug-report replay-bug",
     "Manage accounts and keys, where auth-server runs":
-      "create-admin recreate-user accept-lost-accounts reset-link reset-passkeys disable enable create-key rotate-keys move-accounts",
+      "create-admin recreate-user accept-lost-accounts reset-link reset-passkeys disable enable create-key site-key rotate-keys move-accounts",
     "Run one server, with settings from the environment": "game-node auth-server entry-point",
   }).map(([heading, names]) => [heading, names.split(" ")]),
 );

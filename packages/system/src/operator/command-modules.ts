@@ -76,7 +76,7 @@ export const COMMAND_MODULES: Readonly<Record<string, (tools: Tools) => Promise<
   }) => (await import("./data-commands.ts")).dataCommands(program, shell),
   replay: async ({ program, shell }) =>
     (await import("./offline/replay-command.ts")).replayCommand(program, shell),
-  "create-admin recreate-user accept-lost-accounts reset-link reset-passkeys disable enable create-key rotate-keys":
+  "create-admin recreate-user accept-lost-accounts reset-link reset-passkeys disable enable create-key site-key rotate-keys":
     async ({ program, shell }) =>
       (await import("./accounts/account-commands.ts")).accountCommands(program, shell),
   "move-accounts": async ({ program, shell }) =>

@@ -49,7 +49,7 @@ import { giveMemoryBack } from "../processes/memory.ts";
 import { CRASHES_OPTION, OneProcess } from "../processes/one-process.ts";
 import { waitForRoom } from "../processes/restart-limit.ts";
 import { addressOf, outsideNotes, relayLoopback } from "./outside.ts";
-import { isClubsFirstStart, isPlainStart, isRoom, isSetUp } from "../config/plain-start.ts";
+import { isClubsFirstStart, isPlainStart, isRoom, isSetUp, isSite } from "../config/plain-start.ts";
 import { ClubSignIn } from "../playground/club-sign-in.ts";
 import { playgroundRoutes } from "../playground/playground-routes.ts";
 import { SignInLink } from "../playground/sign-in-link.ts";
@@ -106,6 +106,11 @@ const command = () =>
       "serve HTTPS at this name through Caddy, which must be installed; the certificate renews itself",
     )
     .option("--host <address>", "let other machines in: 0.0.0.0 serves the local network over plain HTTP")
+    .option(
+      "--temporary",
+      "run a site's book for a test, on free ports, and delete its data at the end. It takes no setting but QUORUMBOOK_API_ORIGINS",
+    )
+    .option("--json", "with --temporary: print its address and API key as one line of JSON")
     .addOption(new Option(`--${CRASHES_OPTION} <times>`).hideHelp())
     .addHelpText(
       "after",
@@ -145,6 +150,7 @@ export async function startCommand(
   given: NodeJS.ProcessEnv,
   run: Programs,
 ): Promise<number> {
+  if (argv.includes("--temporary") || argv.includes("--json")) return await startTemporary(argv, given, run);
   const env = withRoomSettings(argv, given);
   try {
     return await runUntilStopped(argv, env, run);
@@ -152,6 +158,20 @@ export async function startCommand(
     noteFailure(error, env);
     throw error;
   }
+}
+
+async function startTemporary(
+  argv: readonly string[],
+  env: NodeJS.ProcessEnv,
+  run: Programs,
+): Promise<number> {
+  const options = parseOptions(command(), argv, (text) => process.stdout.write(text));
+  if (options === undefined) return exitCodes.ok;
+  if (!options.has("temporary")) throw new CommandError("--json needs --temporary", exitCodes.usage);
+  const other = [...options.keys()].find((name) => name !== "temporary" && name !== "json");
+  if (other !== undefined)
+    throw new CommandError(`--temporary cannot be combined with --${other}`, exitCodes.usage);
+  return await (await import("./temporary-site.ts")).temporarySite(env, run, options.has("json"));
 }
 
 async function runUntilStopped(
@@ -426,6 +446,7 @@ async function runSystem(
       if (!again.signal.aborted) throw error;
     });
     const isFirstStart = !folder.marker.adminMade;
+    if (isFirstStart && isSite(env) && !stop.aborted) await printSiteKey(supervisor);
     const admin =
       stop.aborted || isRoom(env) ? undefined : await ensureAdmin(settings, folder, supervisor, stop);
     if (!stop.aborted) await servers.startFeeds();
@@ -489,6 +510,15 @@ function clockWaitOf(env: NodeJS.ProcessEnv): number {
   } catch (error) {
     throw error instanceof ConfigError ? new CommandError(error.message, exitCodes.config) : error;
   }
+}
+
+async function printSiteKey(supervisor: Supervisor): Promise<void> {
+  const key = await supervisor.createSiteKey();
+  print(
+    key === ""
+      ? `the site already has an API key. If it is lost, replace it with: ${typedCommand("site-key")}`
+      : `API key of your site: ${key} (shown only once; keep it on your server)`,
+  );
 }
 
 /** Creates the first admin if needed, and prints the name. @returns the account, if its password was printed too */

@@ -22,6 +22,11 @@ export async function createAdmin(command: AuthCommand, username: string): Promi
   return JSON.parse(await create(command, words, `the admin ${username}`)) as AdminCredentials;
 }
 
+/** @returns the key, or "" if the user database has had one */
+export async function createSiteKey(command: AuthCommand): Promise<string> {
+  return (await create(command, ["first-site-key"], "the site's API key")).trim();
+}
+
 async function create({ args, env }: AuthCommand, words: readonly string[], what: string): Promise<string> {
   const child = spawn(process.execPath, [...args, ...words], {
     env: { ...env },

@@ -6,7 +6,7 @@ import { until } from "../lib/until.ts";
 import { launcherLog, type Say } from "../processes/launcher-log.ts";
 import type { OnLogged } from "../logs/warnings.ts";
 import { LeftOutWatch } from "../nats/left-out.ts";
-import { type AdminCredentials, createAdmin } from "./create-admin.ts";
+import { type AdminCredentials, createAdmin, createSiteKey } from "./create-admin.ts";
 import { type DataFolder } from "../data-folder/data-folder.ts";
 import { LocalNodes } from "./local-nodes.ts";
 import { unlessDiskFails } from "../processes/log-file.ts";
@@ -276,6 +276,10 @@ export class Supervisor {
   /** Creates an admin account with auth-server's command, while the server runs. */
   async createAdmin(username: string): Promise<AdminCredentials> {
     return createAdmin(this.#plan.authCommand, username);
+  }
+
+  async createSiteKey(): Promise<string> {
+    return createSiteKey(this.#plan.authCommand);
   }
 
   report(): SystemReport {

@@ -50,6 +50,34 @@ describe("quorumbook init", () => {
     });
   });
 
+  it("sets a site's book up from its addresses, coins, stake and backup, and keeps them", async () => {
+    const file = newFile();
+    const expected = {
+      QUORUMBOOK_API_ORIGINS: "https://fans.example,http://localhost:3000",
+      QUORUMBOOK_REGISTRATION: "closed",
+      QUORUMBOOK_NO_BACKUP: "1",
+      rules: { site: { coins: "gold bars", stake: 2_500 } },
+    };
+    const typed = "Fans\nSite\nHTTPS://Fans.Example/ http://localhost:3000\ngold bars\n2,500\n\nnone\n";
+    expect(await init([], typed, file)).toMatchObject(expected);
+    expect(await init(["--force", "--yes", "--name", "B"], "", file)).toMatchObject(expected);
+    expect(await init(["--force", "--yes", "--kind", "club"], "", file)).toMatchObject({
+      QUORUMBOOK_REGISTRATION: "invited",
+      rules: { currency: { code: "EUR" }, payments: "none" },
+    });
+  });
+
+  it.each([
+    ["--kind site --backup none", "needs the addresses"],
+    ["--kind site --origins https://a.example", "needs a backup"],
+    ["--kind site --origins https://a.example/page", "without a path"],
+    ["--kind site --origins https://a.example --stake 9", "from 10"],
+    ["--kind site --origins https://a.example --backup none --currency EUR", "not for --kind site"],
+    ["--coins gems", "only for --kind site"],
+  ])("refuses %s", async (words, why) => {
+    await expect(init([...words.split(" "), "--yes"])).rejects.toThrow(why);
+  });
+
   const OPERATOR = "--kind operator --bankroll 900 --backup none";
   const ALL = "--name A --currency EUR --domain none --feeds none";
   it.each([
@@ -199,7 +227,7 @@ describe("quorumbook init", () => {
 
   it("names a wrong answer, and replaces a file only if it is told to", async () => {
     await expect(init(["--currency", "euros"])).rejects.toThrow(/--currency must be three letters/);
-    await expect(init([], "Name\nbank\n")).rejects.toThrow(/club or operator, not "bank"/);
+    await expect(init([], "Name\nbank\n")).rejects.toThrow(/club, operator or site, not "bank"/);
     const file = newFile();
     await init(["--yes"], "", file);
     await expect(init(["--yes"], "", file)).rejects.toThrow(/exists already/);

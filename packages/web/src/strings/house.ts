@@ -83,6 +83,7 @@ export const house = {
       breaks: "Apply exclusions from a national register",
       games: "Create, run and settle games",
     } satisfies Record<KeyScope, string>,
+    ofSite: "Your site’s back end: users, coins and games",
     endsSoon: "Expires soon",
     hasEnded: "Expired",
     endsAt: "Expiry (default: 90 days)",

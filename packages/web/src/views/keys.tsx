@@ -16,9 +16,12 @@ import { strings } from "../strings/staff.ts";
 
 const words = strings.keys;
 
+/** Only the server creates a site's key, so the form does not offer its scope. */
+const SCOPE_NAMES = { ...words.scopes, site: words.ofSite };
+
 const COLUMNS: readonly Column<ProgramKey>[] = [
   { name: words.name, kind: "title", cell: ({ name }) => name },
-  { name: words.scope, cell: ({ scope }) => words.scopes[scope] },
+  { name: words.scope, cell: ({ scope }) => SCOPE_NAMES[scope] },
   { name: strings.columns.account, cell: ({ username }) => username },
   { name: words.ends, cell: ({ expiresAt }) => <Ending at={expiresAt} /> },
   { name: words.lastUsed, cell: ({ lastUsedAt }) => (lastUsedAt ? formatTime(lastUsedAt) : words.never) },

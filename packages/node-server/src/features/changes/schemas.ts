@@ -54,6 +54,10 @@ export const ChangedMoney = closed({
     description: "What the customer gains, in minor units. A stake is below zero",
   }),
   balance: Type.With(Balance, { description: "The customer's balance afterwards" }),
+  debt: maybe(
+    Count,
+    "In a site's book: what the user owes afterwards. They can then neither bet nor withdraw",
+  ),
   openStakeChange: maybe(
     Balance,
     "What the item adds to the open stake. It is absent only if the bet's segment was deleted",

@@ -2,7 +2,7 @@
 import { Type } from "typebox";
 import { Consistency, EmptyBody, IdParams, paging, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { Amount, Balance, closed, Count, Id, orNull, Time, UserId } from "../../contract/scalars.ts";
+import { Amount, Balance, closed, Count, Id, orNull, Text, Time, UserId } from "../../contract/scalars.ts";
 import { span } from "../profit-by-day/contract.ts";
 import {
   MovedStanding,
@@ -24,8 +24,10 @@ export const CLUB_ROUTES = {
     summary: "The club's leaderboard, best first",
     description:
       "It needs the rule `table`, and counts the UTC days with `from` ≤ day < `to`. `own` is the " +
-      "caller's row. docs/guides/seasons.md says how `result` is counted.",
-    query: closed({ ...span, ...paging }),
+      "caller's row. docs/guides/seasons.md says how `result` is counted. With `competition`, it counts the singles on " +
+      "the games and fixtures of that name, on all days.",
+    scopes: ["bets", "read", "site"],
+    query: closed({ ...span, competition: Type.Optional(Text), ...paging }),
     answer: closed({
       items: Type.Array(Standing),
       nextCursor: orNull(Type.String()),

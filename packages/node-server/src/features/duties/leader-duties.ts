@@ -160,7 +160,8 @@ async function tick(duties: Duties): Promise<boolean> {
 }
 
 async function giveGuards({ log, book, cashierGuards, reportGuards }: Duties): Promise<void> {
-  if (cashierGuards === undefined || book().rules().payments !== "cashier") return;
+  const { payments, site } = book().rules();
+  if (cashierGuards === undefined || payments !== "cashier" || site !== undefined) return;
   const reason = "A new book for real money";
   await log.submit(
     { type: "setGuards", actor: SYSTEM, ...cashierGuards, mayWeaken: false, reason },

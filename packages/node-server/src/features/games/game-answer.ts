@@ -11,6 +11,8 @@ import { causeOfReason } from "../../version-9/codes-of-sentences.ts";
 export function gameAnswer(game: GameView): GameAnswer {
   return {
     id: game.id,
+    ...(game.ref !== undefined && { ref: game.ref }),
+    ...(game.competition !== undefined && { competition: game.competition }),
     question: game.question,
     category: game.category,
     status: game.status,

@@ -31,11 +31,17 @@ import {
 } from "../../contract/scalars.ts";
 import { RemainingStops, StopCause } from "../stops/schemas.ts";
 
+const Ref = Type.String({ pattern: "^[A-Za-z0-9._~:/-]{1,64}$" });
+
 export const GamesQuery = closed({
   status: Type.Optional(GameStatus),
   category: Type.Optional(Category),
   q: Type.Optional(Text),
   standalone: flag("only games without a fixture"),
+  ref: Type.Optional(Type.With(Ref, { description: "Only the game that was opened with it" })),
+  competition: Type.Optional(
+    Type.With(Text, { description: "Only its games, and the markets of its fixtures" }),
+  ),
   ...paging,
   consistency: Consistency,
 });
@@ -102,6 +108,15 @@ export type GameRequest = Type.Static<typeof GameBody>;
 export const OpenGameBody = closed({
   ...GameBody.properties,
   category: Type.Optional(Type.With(Category, { description: "Default: real" })),
+  ref: Type.Optional(
+    Type.With(Ref, {
+      description:
+        "Your own id: 1 to 64 of A-Z a-z 0-9 . _ ~ : / -. The same ref, question, outcomes and competition again get the first game",
+    }),
+  ),
+  competition: Type.Optional(
+    Type.With(Text, { description: "Lists and the leaderboard can be limited to the games with this name" }),
+  ),
 });
 export type OpenGameRequest = Type.Static<typeof OpenGameBody>;
 
@@ -198,6 +213,8 @@ export const resultFields = {
 };
 export const GameAnswer = closed({
   id: Id,
+  ref: Type.Optional(Type.String()),
+  competition: Type.Optional(Type.String({ description: "A market has its fixture's instead" })),
   question: Type.String(),
   category: Category,
   status: GameStatus,

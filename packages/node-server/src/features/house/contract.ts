@@ -37,7 +37,7 @@ export const HOUSE_ROUTES = {
     query: ReadQuery,
     answer: BookAnswer,
     access: "admin",
-    scopes: ["read"],
+    scopes: ["read", "site"],
     staff: ["trader"],
   },
   "POST /api/admin/bankroll": {
@@ -65,7 +65,7 @@ export const HOUSE_ROUTES = {
     query: PageQuery,
     answer: AuditPage,
     access: "admin",
-    scopes: ["read"],
+    scopes: ["read", "site"],
     staff: [],
     exported: "book_exported",
   },

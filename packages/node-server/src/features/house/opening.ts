@@ -1,6 +1,12 @@
 // What a node opens a new book with: its settings, and for all that they leave out, the defaults of the book's kind.
 import type { RulesChange } from "@quorumbook/betting-core";
-import { REAL_MONEY_GUARDS, type StaffGuards, withKindDefaults } from "@quorumbook/betting-core/internal";
+import {
+  REAL_MONEY_GUARDS,
+  siteHouse,
+  siteRulesFault,
+  type StaffGuards,
+  withKindDefaults,
+} from "@quorumbook/betting-core/internal";
 import { ConfigError, type Environment, readTrial } from "@quorumbook/server-kit";
 import { declinesBackup } from "../../backup/backup-settings.ts";
 import { newZoneFault, readRules } from "./rules-change.ts";
@@ -13,6 +19,9 @@ export interface Opening {
   readonly rules: RulesChange;
   /** A book gets these together with its first cashier. */
   readonly cashierGuards?: StaffGuards | undefined;
+  /** A site's book has these, unless the settings name a bankroll or a fund. */
+  readonly bankroll?: number;
+  readonly fund?: number;
   /** Why these settings can open no book. A book that exists does not need them. */
   readonly openingFault?: ConfigError | undefined;
 }
@@ -21,12 +30,18 @@ export interface Opening {
 export function readOpening(env: Environment, own: StaffGuards): Opening {
   const given = Object.entries(readRules("QUORUMBOOK_RULES", env["QUORUMBOOK_RULES"] ?? ""));
   const named: RulesChange = Object.fromEntries(given.filter(([name]) => !REPLACED.includes(name)));
-  const lacksBankroll = named.payments === "cashier" && !env["QUORUMBOOK_BANKROLL"];
+  const rules = withKindDefaults(named);
+  const { site } = rules;
+  const siteFault = siteRulesFault(rules);
+  if (siteFault !== undefined)
+    throw new ConfigError("QUORUMBOOK_RULES", `${siteFault.path} ${siteFault.message}`);
+  const lacksBankroll = rules.payments === "cashier" && !site && !env["QUORUMBOOK_BANKROLL"];
   const lacksBackup =
-    named.payments === "cashier" && !env["QUORUMBOOK_BACKUP_URL"] && !declinesBackup(env) && !readTrial(env);
+    rules.payments === "cashier" && !env["QUORUMBOOK_BACKUP_URL"] && !declinesBackup(env) && !readTrial(env);
   const zoneFault = newZoneFault(named.timeZone);
   return {
-    rules: withKindDefaults(named),
+    rules,
+    ...(site && !env["QUORUMBOOK_BANKROLL"] && !env["QUORUMBOOK_FUND"] && siteHouse(site)),
     cashierGuards: {
       secondPerson: (env["QUORUMBOOK_SECOND_PERSON"] ? own : REAL_MONEY_GUARDS).secondPerson,
       staffPasskeys: (env["QUORUMBOOK_ADMIN_SECOND_FACTOR"] ? own : REAL_MONEY_GUARDS).staffPasskeys,

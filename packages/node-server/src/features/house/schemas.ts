@@ -31,6 +31,19 @@ export const Currency = closed({
 export const Allowance = closed({ amount: Amount, everyDays: Type.Integer({ minimum: 1, maximum: 365 }) });
 /** These rules matter once a book is open to other people. */
 export const openingRuleFields = {
+  site: Type.Optional(
+    closed(
+      {
+        coins: Type.String({
+          minLength: 1,
+          maxLength: 32,
+          description: "The name of the coins, such as gems",
+        }),
+        stake: Type.Integer({ minimum: 10, maximum: 1_000_000, description: "A usual stake" }),
+      },
+      { description: "Only a site's book has it, from its first start and for life" },
+    ),
+  ),
   payments: Type.Optional(
     Type.Enum(["self", "cashier", "none"], { description: "Who moves money; absent is self" }),
   ),

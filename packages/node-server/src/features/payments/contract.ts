@@ -71,6 +71,7 @@ export const PAYMENT_ROUTES = {
       "A withdrawal goes to the account that `GET /api/auth/users/{id}/destination-at` names for its `destinationAt`.",
     query: closed({ userId: Type.Optional(UserId), payReference: Type.Optional(Text), ...filter }),
     answer: pageOf(PaymentAnswer),
+    scopes: ["cashier", "read", "site"],
   },
   "GET /api/admin/payments/:id": {
     ...cashierRead,
@@ -103,6 +104,7 @@ export const PAYMENT_ROUTES = {
       ),
     }),
     status: 201,
+    scopes: ["cashier", "site"],
   },
   "POST /api/admin/payments/:id/confirm": {
     ...cashierWrite,

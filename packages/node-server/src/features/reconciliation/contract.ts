@@ -8,7 +8,7 @@ const write = { access: "admin", staff: [], key: "optional", secondPerson: "paym
 export const REPORT_ROUTES = {
   "POST /api/admin/payments/report": {
     ...write,
-    scopes: ["cashier"],
+    scopes: ["cashier", "site"],
     repeat: { is: "harmless", because: "the book knows each movement by its reference" },
     summary:
       "Tells the book what has become of a payment at the provider, also of one that a restore has lost",
@@ -25,7 +25,7 @@ export const REPORT_ROUTES = {
   },
   "GET /api/admin/restore": {
     access: "admin",
-    scopes: ["read"],
+    scopes: ["read", "site"],
     staff: ["cashier"],
     summary: "Which time the book lacks since its last restore, and what is in doubt",
     query: ReadQuery,

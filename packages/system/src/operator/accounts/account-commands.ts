@@ -6,6 +6,7 @@ import {
   createAdmin,
   makeKey,
   makeResetLink,
+  makeSiteKey,
   readStoreConfig,
   recreateUser,
   replaceKeysNow,
@@ -21,6 +22,7 @@ import { readMachine } from "../../cluster-machine/join/machine.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { isTrialFolder } from "../../data-folder/data-folder.ts";
 import { parseDomain } from "../../config/domain.ts";
+import { isSite } from "../../config/plain-start.ts";
 import { DEFAULT_PORT, readDataDir } from "../../config/settings.ts";
 import { asTrial } from "../../config/trial.ts";
 import { networkOrigins } from "../../start/outside.ts";
@@ -161,6 +163,20 @@ export function accountCommands(program: Command, shell: Shell): void {
       const expiresAt = new Date(Date.now() + Math.min(days, 9_999) * 86_400_000).toISOString();
       const made = await makeKey(storeOf(shell), { name, scope, admin, expiresAt });
       shell.of(command).output.answer(made, `key ${made.id}, until ${made.expiresAt}: ${made.key}`);
+    });
+
+  shell
+    .local(program.command("site-key"))
+    .description("replace the API key of a site's book, and print the new one once")
+    .addHelpText("after", `${WHERE}\nThe old key and its users' tokens stop working within five seconds.`)
+    .action(async (_, command: Command) => {
+      // The settings count too, because a user database that was lost has no earlier key.
+      const key = await makeSiteKey(storeOf(shell), isSite(shell.env) ? "any" : "replace");
+      if (key === undefined)
+        throw new CommandError(
+          "this is not a site's book, and only that has such a key. To begin one, run quorumbook init --kind site in an empty folder",
+        );
+      shell.of(command).output.answer({ key }, key);
     });
 
   shell

@@ -22,7 +22,7 @@ export function afterRestoreLines({
   dropped = [],
   regained = [],
 }: Pick<Restorable, "book" | "at" | "completeUntil" | "dropped" | "regained">): string[] {
-  const { payments } = book.rules();
+  const { payments, site } = book.rules();
   const lines = [`the book lacks whatever happened after ${new Date(completeUntil).toISOString()}`];
   const listOf = (some: readonly Dropped[]): string =>
     table(some.map((each) => [new Date(each.at).toISOString(), each.kind, each.subject, each.detail]));
@@ -36,6 +36,11 @@ export function afterRestoreLines({
   if (dropped.length > 0)
     lines.push("this restore drops these; enter again what was right:", listOf(dropped));
   lines.push("if that is more than a minute before it starts, its markets start suspended");
+  if (site !== undefined)
+    return [
+      ...lines,
+      "bets and withdrawals wait until your site has sent its transfers again: see docs/guides/your-own-site.md",
+    ];
   return payments === "cashier"
     ? [
         ...lines,

@@ -1,5 +1,6 @@
 import { createReadStream } from "node:fs";
 import { json } from "node:stream/consumers";
+import { loginIdsOf } from "@quorumbook/betting-core/internal";
 import { headOfAccounts } from "@quorumbook/auth-server";
 import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 import type { BookKeys } from "@quorumbook/node-server/operations";
@@ -80,7 +81,7 @@ function absentParts(file: string, { book, index }: Pick<Restorable, "book" | "i
   const record = partsOf(file);
   // An older release may have replaced the file since.
   const isRecorded = (part: Secret): boolean => record?.index === index && record.parts.includes(part);
-  const [firstCustomer] = book.userIds();
+  const [firstCustomer] = loginIdsOf(book);
   const gaps: Gap[] = [];
   if (findSecret(file, "accounts") === undefined && (isRecorded("accounts") || firstCustomer !== undefined))
     gaps.push(

@@ -2,6 +2,7 @@
 // It goes on past whatever is missing, so that the caller learns of every gap at once.
 import { buffer } from "node:stream/consumers";
 import type { Segment } from "@quorumbook/betting-core";
+import { loginIdsOf } from "@quorumbook/betting-core/internal";
 import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 import {
   archiveName,
@@ -340,7 +341,7 @@ class WitnessWatch {
 
   result(): Witness {
     const { book } = this.#replay;
-    const [[firstCustomer], latest] = [book.userIds(), witnessedBy(book, this.#clusterId)];
+    const [[firstCustomer], latest] = [loginIdsOf(book), witnessedBy(book, this.#clusterId)];
     return { firstCustomer, latest, claimed: this.#moment === undefined ? this.#claimed : latest };
   }
 }

@@ -1,5 +1,6 @@
 import type { CopiedAccounts } from "@quorumbook/auth-server";
 import type { Book } from "@quorumbook/betting-core";
+import { loginIdsOf } from "@quorumbook/betting-core/internal";
 import { decimalText } from "@quorumbook/server-kit";
 
 export interface AccountsSummary {
@@ -15,7 +16,7 @@ export interface AccountsSummary {
 const LISTED_MAX = 20;
 
 export function describeAccounts({ at, userIds }: CopiedAccounts, book?: Book): AccountsSummary {
-  const withoutUser = [...(book?.userIds() ?? [])]
+  const withoutUser = [...(book ? loginIdsOf(book) : [])]
     .filter((userId) => !userIds.has(userId))
     .map((userId) => ({ userId, balance: book?.account(userId)?.balance ?? 0 }));
   const json = { at: new Date(at).toISOString(), users: userIds.size, withoutUser };

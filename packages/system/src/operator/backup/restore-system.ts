@@ -1,6 +1,7 @@
 // Fills the data folder of `quorumbook start` from a backup: all nodes, the accounts and the keys.
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
+import { loginIdsOf } from "@quorumbook/betting-core/internal";
 import { writeDurablySync } from "@quorumbook/raft-store/platform";
 import { acceptLostAccounts, type CopiedAccounts, haveLost, readStoreConfig } from "@quorumbook/auth-server";
 import { type Origin, seedNatsFolder, writeOrigin } from "@quorumbook/node-server/operations";
@@ -79,7 +80,7 @@ export async function restoreSystem(
     const accounts = state.accounts && (await restoreNewerAccounts(state.accounts, store, { onOlder }));
     if (typeof accounts !== "object" && store.databaseUrl !== undefined)
       writeDurablySync(keptDatabaseFile(dataDir), JSON.stringify({ source } satisfies KeptDatabase));
-    const [firstCustomer] = state.book.userIds();
+    const [firstCustomer] = loginIdsOf(state.book);
     // The command says who has no user, and the system must start all the same.
     if (accounts === undefined || (accounts !== "kept" && haveLost(accounts, firstCustomer)))
       await acceptLostAccounts(store);

@@ -1,5 +1,6 @@
 import { checkAccounts, haveLost } from "@quorumbook/auth-server";
 import { checkBook } from "@quorumbook/betting-core";
+import { loginIdsOf } from "@quorumbook/betting-core/internal";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { verifyArchive } from "../archive/verify-archive.ts";
@@ -44,7 +45,7 @@ export async function verifyBackup(state: Restorable, demands: Demands, output: 
   );
   const copied = state.copied ?? (state.accounts && (await checkAccounts(state.accounts())));
   const accounts = copied && describeAccounts(copied, book);
-  const [firstCustomer] = book.userIds();
+  const [firstCustomer] = loginIdsOf(book);
   const isEmptied =
     state.life?.isEmptied === true ||
     (copied === undefined

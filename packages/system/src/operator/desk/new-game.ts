@@ -1,6 +1,7 @@
 // `quorumbook game open` prices a game as the page's form does.
 import {
   type Depth,
+  depthUnitOf,
   type House,
   movingPricing,
   proposedDepth,
@@ -23,12 +24,13 @@ export async function newGame(
 ): Promise<NewGame> {
   requireQuotes(question, outcomes);
   const game: NewGame = { question, category: "real", outcomes, ...(closesAt && { closesAt }) };
-  const { payments, hadCashier, currency, pricing } = await desk.ask((commands) => commands.rules());
+  const rules = await desk.ask((commands) => commands.rules());
+  const { payments, hadCashier, pricing } = rules;
   // Real money keeps the book's default pricing.
   if (depth === undefined && (payments === "cashier" || hadCashier)) return game;
   const house = {
     ...(await figuresOf(desk)),
-    unit: 10 ** currency.exponent,
+    unit: depthUnitOf(rules),
     defaultLimit: pricing.marginMax ?? pricing.margin,
   };
   const reserve = reserveFor(house, depth ?? proposedDepth(house, outcomes.length), outcomes.length);

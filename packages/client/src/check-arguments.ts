@@ -1,13 +1,13 @@
 // What a caller in plain JavaScript can get wrong before a request leaves. The servers check everything inside a request.
 // A request with a mistake is refused as a value, as the servers refuse it. Only a mistake in the set-up throws.
 import type { Problem } from "./problem.ts";
+import type { TokenSupplier } from "./supplied-token.ts";
 
 const EXAMPLE = 'new QuorumbookClient({ url: "http://127.0.0.1:8080" })';
 
 /** Other clients have these options. */
 const LOOK_ALIKES = new Map([
   ["apiKey", "Call it key."],
-  ["token", "Give a program's key as key, or call login."],
   ["password", "Call await client.login(username, password)."],
   ["timeout", "Call it timeoutMs."],
 ]);
@@ -28,6 +28,7 @@ const HANDLERS = [
 interface Options {
   readonly url: string;
   readonly key: string | undefined;
+  readonly token: TokenSupplier | undefined;
   readonly timeoutMs: number | undefined;
 }
 
@@ -39,7 +40,7 @@ interface Options {
 export function checkedOptions(options: unknown): Options {
   if (!isRecord(options) || options instanceof URL)
     throw wrong("The options", `an object, as in ${EXAMPLE}`, options);
-  const { url, key: givenKey, timeoutMs: limit } = options;
+  const { url, key: givenKey, token, timeoutMs: limit } = options;
   // A key may come from a file, as a Buffer.
   const key = givenKey instanceof Uint8Array ? new TextDecoder().decode(givenKey) : (givenKey ?? undefined);
   const timeoutMs = typeof limit === "string" && Number(limit) > 0 ? Number(limit) : limit;
@@ -56,8 +57,12 @@ export function checkedOptions(options: unknown): Options {
     throw wrong("timeoutMs", "a number of milliseconds", timeoutMs);
   if (timeoutMs !== undefined && !(timeoutMs > 0))
     throw new RangeError(`timeoutMs must be above 0, not ${timeoutMs}. Use Infinity for no limit.`);
-  checkNames("QuorumbookClient", options, ["url", "key", "timeoutMs"], LOOK_ALIKES);
-  return { url: address, key, timeoutMs };
+  if (token !== undefined && (typeof token !== "function" || key !== undefined))
+    throw new TypeError(
+      "token must be a function that returns the token of a site's user, and cannot go with key. Give a program's key as key, or call login.",
+    );
+  checkNames("QuorumbookClient", options, ["url", "key", "token", "timeoutMs"], LOOK_ALIKES);
+  return { url: address, key, token: token as TokenSupplier | undefined, timeoutMs };
 }
 
 /** @throws TypeError for an option that is not among `names` */

@@ -3,6 +3,7 @@ import { addressOf } from "./address-of.ts";
 import { keyProblem } from "./check-arguments.ts";
 import { type Answer, HttpClient, type HttpPorts, type RequestOptions } from "./http-client.ts";
 import type { Problem } from "./problem.ts";
+import { Refusal } from "./bookmaker/refusal.ts";
 
 /** What becomes of an id that is missing, or that is an object. */
 const NO_ID = /\/(?:undefined|null|NaN|(?:\[|%5B)object(?: |%20)\w+(?:\]|%5D))(?:[/?]|$)/;
@@ -11,11 +12,14 @@ const NO_ID = /\/(?:undefined|null|NaN|(?:\[|%5B)object(?: |%20)\w+(?:\]|%5D))(?
 export class ExplainingClient extends HttpClient {
   readonly #url: string;
   readonly #isGuest: () => boolean;
+  readonly #tokenFailure: () => unknown;
 
-  constructor(ports: HttpPorts, url: string, isGuest: () => boolean) {
+  /** @param tokenFailure what the option `token` threw at its last call */
+  constructor(ports: HttpPorts, url: string, isGuest: () => boolean, tokenFailure: () => unknown) {
     super(ports);
     this.#url = url;
     this.#isGuest = isGuest;
+    this.#tokenFailure = tokenFailure;
   }
 
   override async request<Value>(
@@ -28,7 +32,17 @@ export class ExplainingClient extends HttpClient {
     const answer = await super.request<Value>(method, path, options);
     if (answer.ok) return answer;
     const { problem } = answer;
-    const advice = this.#adviceFor(problem, path);
+    const failure = problem.code === "unauthenticated" ? this.#tokenFailure() : undefined;
+    // The book's refusal of a token is not its decision about this request, so it must have no log index.
+    if (failure instanceof Refusal)
+      return {
+        ok: false,
+        problem: { ...problem, code: failure.code, status: failure.problem.status, detail: failure.message },
+      };
+    const advice =
+      failure instanceof Error
+        ? `The option token has failed: ${failure.message}`
+        : this.#adviceFor(problem, path);
     return advice === undefined
       ? answer
       : { ok: false, problem: { ...problem, detail: `${advice} ${problem.detail}` } };

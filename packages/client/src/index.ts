@@ -45,6 +45,7 @@ export {
   type KeyedDecision,
   type WriteOptions,
 } from "./quorumbook-client.ts";
+export { SuppliedToken, type TokenSupplier } from "./supplied-token.ts";
 export type * from "./types.ts";
 export { type Decision, type DecisionOptions, type DecisionPorts, untilDecided } from "./until-decided.ts";
 export type { PreviewOptions } from "./post-preview.ts";

@@ -37,12 +37,16 @@ import type {
   User,
 } from "./types.ts";
 import type { Decision, DecisionOptions } from "./until-decided.ts";
+import { SuppliedToken, type TokenSupplier } from "./supplied-token.ts";
+import { written } from "./bookmaker/refusal.ts";
 
 export interface QuorumbookClientOptions {
   /** The entry point, such as `http://host:8080`. It may have a path: `https://example.org/bets`. */
   readonly url: string;
   /** The key of a program (`qbk_…`), used instead of a login. */
   readonly key?: string | undefined;
+  /** Supplies the token of a site's user, instead of a login or a key. */
+  readonly token?: TokenSupplier | undefined;
   /**
    * How long one exchange may take, in ms; `Infinity` sets no limit. The default of 10 s is longer than the entry
    * point's own 7 s, so that its answer is seen. An import gets at least five minutes.
@@ -90,18 +94,24 @@ export class QuorumbookClient {
   readonly http: HttpClient;
   /** The everyday requests by name, and every route by `call`. Each resolves to an answer or a problem. */
   readonly commands: Commands;
+  /** Whether it was given an API key. */
+  readonly hasKey: boolean;
   readonly #url: string;
+  readonly #timeoutMs: number;
+  readonly #renew: (refused: string) => Promise<boolean>;
   readonly #token: () => Promise<string | null>;
-  readonly #hasKey: boolean;
   /** Whether every request so far has found nothing to connect to. */
   #isUnreached = true;
 
   /** @throws TypeError without a usable `url`, RangeError if `timeoutMs` is not above zero */
   constructor(options: QuorumbookClientOptions) {
-    const { url, key, timeoutMs = TIMEOUT_MS } = checkedOptions(options);
+    const { url, key, token, timeoutMs = TIMEOUT_MS } = checkedOptions(options);
     this.#url = url;
-    this.#hasKey = typeof key === "string";
-    this.#token = async () => key ?? (await this.session.token());
+    this.hasKey = typeof key === "string";
+    this.#timeoutMs = timeoutMs;
+    const supplied = token && new SuppliedToken(token);
+    this.#token = async () => key ?? (await (supplied ?? this.session).token());
+    this.#renew = (refused) => (supplied ?? this.session).renew(refused);
     const fetchFrom = async (path: string, init: RequestInit): Promise<Response> => {
       const address = addressOf(url, path);
       try {
@@ -121,12 +131,13 @@ export class QuorumbookClient {
         fetch: fetchFrom,
         timeoutMs,
         token: this.#token,
-        renew: (refused) => this.session.renew(refused),
+        renew: this.#renew,
         wait,
         random: Math.random,
       },
       url,
-      () => !this.#hasKey && this.user === undefined,
+      () => !this.hasKey && !supplied && this.user === undefined,
+      () => supplied?.failure,
     );
     this.commands = new Commands(this.http, newKey);
   }
@@ -134,6 +145,18 @@ export class QuorumbookClient {
   /** Who is signed in; undefined for a guest or a key. */
   get user(): User | undefined {
     return this.session.user;
+  }
+
+  /**
+   * For the key of a site's book: a client that acts as one of the site's users. Its first request opens their account.
+   *
+   * @param name what other users see
+   */
+  forUser(userId: string, name?: string): QuorumbookClient {
+    const body = { userId, ...(name !== undefined && { name }) };
+    const token = async () =>
+      (await written((key) => this.commands.call("POST /api/site/tokens", { body }, key))).accessToken;
+    return new QuorumbookClient({ url: this.#url, timeoutMs: this.#timeoutMs, token });
   }
 
   /** Opens an account, and signs in. @returns the problem, or null */
@@ -270,7 +293,7 @@ export class QuorumbookClient {
     const { key = newKey(), shouldRetry = () => true } = options ?? {};
     const problem = mistake ?? writeOptionsProblem(options);
     if (problem !== undefined) return { type: "refused", problem, key };
-    const isHopeless = (): boolean => this.#isUnreached && !this.#hasKey;
+    const isHopeless = (): boolean => this.#isUnreached && !this.hasKey;
     return await decideWrite(send, {
       ...options,
       shouldRetry: (failure) => shouldRetry(failure) && !isHopeless(),
@@ -291,7 +314,7 @@ export class QuorumbookClient {
         openSocket: () => watchedSocket(this.#url, handlers),
         placeBet: (bet, key, options) => this.commands.placeBet(bet, key, options),
         token: this.#token,
-        renew: (refused) => this.session.renew(refused),
+        renew: this.#renew,
         now: Date.now,
         random: Math.random,
         after,

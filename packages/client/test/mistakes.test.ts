@@ -37,7 +37,7 @@ test.each<[unknown, string]>([
 test("an unknown option is refused, with the remedy for those of other clients", async () => {
   expect(() => new QuorumbookClient({ url, apiKey: "qbk_1" } as never)).toThrow('"apiKey". Call it key.');
   expect(() => new QuorumbookClient({ url, colour: "red" } as never)).toThrow(
-    "It takes url, key, timeoutMs.",
+    "It takes url, key, token, timeoutMs.",
   );
   const changes = new QuorumbookClient({ url }).changes({ curser: "now" } as never);
   await expect(changes.next()).rejects.toThrow('no option "curser"');

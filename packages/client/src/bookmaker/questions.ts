@@ -26,12 +26,17 @@ export function newGameOf(
   const [forTwo, forEachMore] = depth === undefined ? [RESERVES.few[0], 0] : RESERVES[depth];
   const liability = Math.min(forTwo + forEachMore * (answers.length - 2), marginMax);
   const moving = { strategy: "lmsr", virtualStake: liability, margin: liability } as const;
+  // A site's book scales the depth to its usual stake.
+  const terms =
+    odds === "moving" && rules.site !== undefined
+      ? { odds, ...(depth && { depth }) }
+      : { pricing: odds === "pool" ? POOL : odds === "moving" ? moving : { odds, marginMax } };
   return {
     question: text,
     category: "real",
     outcomes: answers,
     ...(closesAt !== undefined && { closesAt: new Date(closesAt).toJSON() }),
-    pricing: odds === "pool" ? POOL : odds === "moving" ? moving : { odds, marginMax },
+    ...terms,
   };
 }
 

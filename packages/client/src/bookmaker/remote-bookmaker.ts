@@ -31,17 +31,20 @@ import { answerNamed, gameIdOf, newGameOf, payoutsOf, questionOf, ticketOf } fro
 import { refusal, valueOf, written } from "./refusal.ts";
 
 /** A client that has signed in. What a released method takes may not grow, so it leaves out the later methods. */
-type Login = Omit<QuorumbookClient, "write" | "changes">;
+type Login = Omit<QuorumbookClient, "write" | "changes" | "forUser" | "hasKey">;
 
 /** Each login may reach another node, and must still see what the other logins have just done. */
 const FRESH = { consistency: "linearizable" } as const;
 /** The most that the routes take at once. */
 const PAGE_SIZE = 200;
 const NAMES_MAX = 50;
+/** The tokens of this many users of a site are kept. */
+const SITE_USERS_MAX = 10_000;
 
 /**
  * Runs a game of questions on a server, with the methods of betting-core's `openBookmaker`. An admin asks, settles and
- * reads the lists. Each customer bets with their own login.
+ * reads the lists. Each customer bets with their own login. With the key of a site's book, it does all of that itself,
+ * and a customer is the site's id of a user.
  *
  * A method rejects with a `TypeError` or a `RangeError` for a wrong argument, and with a `Refusal` if the server says no.
  * A write is repeated until its outcome is known.
@@ -49,9 +52,15 @@ const NAMES_MAX = 50;
 export class RemoteBookmaker {
   readonly #admin: Commands;
   readonly #customers = new Map<string, Login>();
+  readonly #site: QuorumbookClient | undefined;
 
-  /** @param admin a client that has signed in as an admin */
+  /** @param admin a client that has signed in as an admin, or that has the key of a site's book */
   constructor(admin: Login) {
+    if (hasKey(admin)) {
+      this.#site = admin;
+      this.#admin = admin.commands;
+      return;
+    }
     const { username, role } = userOf("RemoteBookmaker", admin);
     // A trader could settle, but would then be refused the names of the winners.
     if (role !== "admin")
@@ -198,8 +207,7 @@ export class RemoteBookmaker {
   customers(): Promise<string[]>;
   async customers(options?: unknown): Promise<string[]> {
     const page = readOptions("customers", options, PAGE_CHECKS);
-    const users = await allOf((query) => this.#admin.call("GET /api/auth/users", { query }));
-    const names = users.filter(({ role }) => role === "bettor").map(({ username }) => username);
+    const names = await this.#customerNames();
     return pageOf(
       "customers",
       names.sort().map((id) => ({ id })),
@@ -257,7 +265,24 @@ export class RemoteBookmaker {
       .map((bet) => ticketOf(bet, games.get(bet.gameId)!, customer));
   }
 
+  async #customerNames(): Promise<string[]> {
+    if (this.#site) {
+      const users = await allOf((page) =>
+        this.#admin.call("GET /api/site/users", { query: { ...page, ...FRESH } }),
+      );
+      return users.map(({ userId }) => userId);
+    }
+    const users = await allOf((query) => this.#admin.call("GET /api/auth/users", { query }));
+    return users.filter(({ role }) => role === "bettor").map(({ username }) => username);
+  }
+
   #loginOf(customer: string): Commands {
+    if (this.#site) {
+      if (this.#customers.size >= SITE_USERS_MAX) this.#customers.clear();
+      const user = this.#customers.get(customer) ?? this.#site.forUser(customer);
+      this.#customers.set(customer, user);
+      return user.commands;
+    }
     const client = this.#customers.get(customer);
     // The client may have signed in as somebody else since it was added.
     if (client?.user?.username === customer) return client.commands;
@@ -269,6 +294,7 @@ export class RemoteBookmaker {
 
   async #moveMoney(type: "deposit" | "withdraw", order: MoneyOrder): Promise<CustomerAccount> {
     check.order(type, order, { customer: check.text, amountCents: check.cents }, { key: check.key });
+    if (this.#site) return await this.#transfer(type === "deposit" ? type : "withdrawal", order);
     const own = this.#loginOf(order.customer);
     await written((key) => own[type](order.amountCents, key), order.key);
     return accountOf(
@@ -277,9 +303,20 @@ export class RemoteBookmaker {
     );
   }
 
+  /** The key is the transfer's reference too, so it counts once for ever. */
+  async #transfer(kind: "deposit" | "withdrawal", order: MoneyOrder): Promise<CustomerAccount> {
+    const { customer: userId, amountCents: amount } = order;
+    await written(
+      (key) =>
+        this.#admin.call("POST /api/admin/payments", { body: { userId, kind, amount, reference: key } }, key),
+      order.key,
+    );
+    return await this.account(userId).catch(unread("The payment is accepted, but the balance"));
+  }
+
   async #balanceOf(method: string, customer: string): Promise<Balance | undefined> {
     check.order(method, { customer }, { customer: check.text });
-    const user = valueOf(await this.#admin.userNamed(customer));
+    const user = this.#site ? { id: customer } : valueOf(await this.#admin.userNamed(customer));
     if (user === null) return undefined;
     const answer = await this.#admin.call("GET /api/admin/users/:id", {
       params: { id: user.id },
@@ -329,6 +366,7 @@ export class RemoteBookmaker {
 
   /** The book has only ids. One without a user stands for itself. */
   async #namesIn(rows: readonly { readonly userId: string }[]): Promise<(id: string) => string> {
+    if (this.#site) return (id) => id;
     const ids = [...new Set(rows.map(({ userId }) => userId))];
     const names = new Map<string, string>();
     for (let at = 0; at < ids.length; at += NAMES_MAX) {
@@ -338,6 +376,10 @@ export class RemoteBookmaker {
     }
     return (id) => names.get(id) ?? id;
   }
+}
+
+function hasKey(client: Login | undefined): client is QuorumbookClient {
+  return (client as Partial<QuorumbookClient> | undefined)?.hasKey === true;
 }
 
 function userOf(method: string, client: Login | undefined): User {

@@ -31,7 +31,7 @@ needs=(
   '@(docs/operate/backup.md|deploy/nats/*|@(scripts/manual|test/released)/*.ts|test/integration/acceptance/*)  node-server'
   'test/released/*.ts                          integration raft-store'
   'docs/reference/messages.md                  uws'
-  '@(examples/browser-book/*|bench/@(door|load|visit)/*|test/integration/support/shell.ts)  browser'
+  '@(examples/@(browser-book|own-site)/*|bench/@(door|load|visit)/*|test/integration/support/@(shell|own-site).ts)  browser'
   '@(bench/@(lib|load|postgres)|test/trials/@(burn|replay)|@(packages/web/test|test)/browser/support)/*  integration'
   '@(package.json|.npmrc|scripts/*.mjs|bin/*|.ci/toolchains.sh|packages/raft-store/src/platform/*.mjs)  toolchains stranger'
   'docs/@(start/@(club|operator)|operate/@(install|backup|settings)).md  stranger'

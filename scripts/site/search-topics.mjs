@@ -7,6 +7,8 @@ export const TOPICS = {
   "guides/changes":
     "event stream, change feed, change data capture, data warehouse, sync to a database, PostgreSQL, SQL, CRM, export all transactions, cursor, long polling, " +
     "webhooks, callback, push events to a URL, signature",
+  "guides/your-own-site":
+    "widget, embed a question in a blog, script tag, stream overlay, OBS, own users, single sign-on, channel points, virtual coins, site key, temporary book for tests",
   "guides/chat-game":
     "embed as a library in an app, in memory without a server, openBookmaker, Discord or Twitch chat bot, custom question, bet on anything",
   "guides/prediction-market":

@@ -9,12 +9,13 @@ const WAYS: readonly { readonly what: string; readonly pattern: RegExp; readonly
     what: "fetch",
     pattern: /(?<![\w.]|async )fetch\s*\(|\b(?:window|globalThis|ports)\s*\.\s*fetch\b/g,
     // The session signs in and out, and the demonstration kills processes.
-    except: /^(?:page\/client|api\/(?:session|reload)|stores\/demo)\.ts$/,
+    except: /^(?:page\/client|embed\/connection|api\/(?:session|reload)|stores\/demo)\.ts$/,
   },
   {
     what: "a client of its own",
     pattern: /\b(?:new|extends)\s+(?:HttpClient|WritingClient|Writes|QuorumbookClient|XMLHttpRequest)\b/g,
-    except: /^(?:page\/client|writes\/writing-client)\.ts$/,
+    // The tag for other sites is a page of its own, with its own `Writes`.
+    except: /^(?:page\/client|embed\/(?:connection|betting)|writes\/writing-client)\.ts$/,
   },
   { what: "a bare attempt", pattern: /\bhttp\s*\.\s*attempt\b/g, except: /^page\/client\.ts$/ },
   { what: "a retry loop of its own", pattern: /\buntilDecided\b/g },

@@ -241,7 +241,7 @@ async function runExampleFolder(home: string, variables: NodeJS.ProcessEnv): Pro
   };
   const programs = globSync("*/main.ts", { cwd: join(home, "examples") });
   // These need a browser and a database, so they have tests of their own.
-  const apart = ["browser-book", "own-database", "prediction-market"];
+  const apart = ["browser-book", "own-database", "own-site", "prediction-market"];
   expect(programs.map(dirname).toSorted()).toEqual([...Object.keys(expected), ...apart].toSorted());
   for (const [name, words] of Object.entries(expected)) {
     const options = { cwd: home, env: variables, timeout: START_MS };

@@ -245,6 +245,20 @@ describe("a statement", () => {
     },
   );
 
+  it.each([false, true])(
+    "credits both transfers if the second is asked for first (in reverse: %s)",
+    async (isReverse) => {
+      const { send, waiting, press, rows, file, balance } = await withDeposit(6_000, "1060.00", "1120.00");
+      const { reference } = (await rows())[1]!;
+      await send("POST", "/api/admin/payments", { userId: "cy", kind: "deposit", amount: 6_000, reference });
+      await send("POST", "/api/admin/payments/reconcile", file);
+      const requests = await waiting();
+      for (const request of isReverse ? requests.toReversed() : requests)
+        expect((await press(request)).status).toBeLessThan(300);
+      expect([balance(), await rows()]).toEqual([12_000, []]);
+    },
+  );
+
   it("matches a row to a deposit that was confirmed by hand, and that row then credits nothing", async () => {
     const { send, both, payment, rows, balance } = await withDeposit(6_000, "1060.00");
     const confirm = `/api/admin/payments/${payment.id}/confirm`;

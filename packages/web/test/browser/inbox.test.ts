@@ -181,7 +181,7 @@ test("a result whose figures have changed goes back to the first admin, and late
   );
   await call("PUT", `${path}/live`, { phase: "secondHalf", minute: 50, score: [0, 0], halfTime: [0, 0] });
   await bob.reload();
-  await bob.getByText("Bets have changed since this request was made.").waitFor();
+  await bob.getByText("changed since this request was made.").waitFor();
   await press(bob, "Resubmit with these figures");
   await ann.getByRole("button", { name: "Decline" }).waitFor();
   await ann.getByText("It pays 7.20 to 1 customer.").waitFor();

@@ -74,6 +74,7 @@ export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   payouts_held: "node-server's integration/payments/payouts.test.ts",
   review_required: "node-server's security/reviews.test.ts",
   review_changed: "node-server's security/reviews.test.ts",
+  changed_meanwhile: "node-server's inbox/side-by-side.test.ts",
   customer_in_debt: "node-server's integration/payments/payouts.test.ts",
   allowance_not_due: "node-server's http/money.test.ts",
   second_factor_required: "auth-server's http/second-factor.test.ts",

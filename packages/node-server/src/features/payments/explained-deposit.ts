@@ -47,6 +47,16 @@ export function isPromised(services: BookServices, paymentId: number, reference:
   });
 }
 
+/** The references of the transfers that wait to be credited as a deposit's confirmation, by that deposit. */
+export function waitingConfirmations(services: BookServices): Map<unknown, string> {
+  return new Map(
+    waitingWith(services, "/api/admin/payments").flatMap(({ body, effect }) => {
+      const [paymentId, { reference }] = [effect?.fields?.["paymentId"], body as Partial<Entry>];
+      return paymentId === undefined || reference === undefined ? [] : [[paymentId, reference] as const];
+    }),
+  );
+}
+
 /** The fields of `confirmPayment`. */
 export function confirmation(
   paymentId: number,

@@ -30,6 +30,8 @@ export interface Step {
  */
 export interface Statement {
   has(reference: string | null): boolean;
+  /** Whether a person has asked to confirm this deposit with another row, which waits for a second admin. */
+  isPromised?(paymentId: number, reference: string): boolean;
   /** Finds a waiting withdrawal by the reference of its claim. */
   claimed(reference: string): PaymentView | undefined;
 }
@@ -126,6 +128,8 @@ function knownDeposit(
   // A deposit that was confirmed by hand has the reference of its transfer as a second one.
   if (state === "confirmed" && book.findPayment({ reference })?.id === paymentId) return {};
   if (payment.reference === reference) return {};
+  if (state !== "confirmed" && statement?.isPromised?.(paymentId, reference) === true)
+    return { command: entering("deposit", payment.userId, movement) };
   if (state !== "confirmed" && book.at < (decidedAt ?? book.at) + FINAL_AFTER_MS)
     return { command: { type: "confirmPayment", paymentId, reference, amount: amount(movement.amount) } };
   if (state === "confirmed" && statement?.has(payment.reference) === false)

@@ -44,7 +44,13 @@ interface Context extends Pick<Plan, "statement" | "gap"> {
   readonly byLastingId: ReadonlyMap<string | undefined, readonly MovementRow[]>;
 }
 
-export async function planStatement(file: StatementFile, bookNow: () => Book, read: Read): Promise<Plan> {
+/** @param confirmations the references with which waiting requests would confirm deposits, by their ids */
+export async function planStatement(
+  file: StatementFile,
+  bookNow: () => Book,
+  read: Read,
+  confirmations: ReadonlyMap<unknown, string> = new Map(),
+): Promise<Plan> {
   const doubtful = file.rows.filter((row) => "doubt" in row);
   const rows = latestOf(
     await completed(
@@ -52,7 +58,7 @@ export async function planStatement(file: StatementFile, bookNow: () => Book, re
       read,
     ),
   );
-  const statement = statementOf(bookNow, file.rows);
+  const statement = statementOf(bookNow, file.rows, confirmations);
   const context = {
     statement,
     gap: await read((book) => gapOf(book, file)),
@@ -154,11 +160,20 @@ function movementKeyOf(movement: MovementRow): string {
   return [kind, amount, takenBack, lastingId, userId, reference, hasTextAsReference && row].join(" ");
 }
 
-function statementOf(book: () => Book, rows: StatementFile["rows"]): Statement {
+function statementOf(
+  book: () => Book,
+  rows: StatementFile["rows"],
+  confirmations: ReadonlyMap<unknown, string>,
+): Statement {
   const references = new Set<string | null>(rows.map(({ reference }) => reference));
   const claimed = new Map(waitingWithdrawals(book()).map(({ id, claim }) => [claim?.reference, id]));
   return {
     has: (reference) => references.has(reference),
+    isPromised(paymentId, reference) {
+      const other = confirmations.get(paymentId) ?? reference;
+      // Only a file that has both rows shows that they are two transfers.
+      return other !== reference && references.has(other);
+    },
     claimed: (reference) => book().payment(claimed.get(reference) ?? 0),
   };
 }

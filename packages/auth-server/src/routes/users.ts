@@ -4,7 +4,7 @@ import type { FastifyRequest } from "fastify";
 import { logAudit, recordRefusal } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { readPage } from "../http/paging.ts";
-import { ProblemError } from "../http/problem.ts";
+import { invalidField, ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import { serve } from "../http/serve.ts";
 import { prepareReturn } from "../room/guests.ts";
@@ -50,6 +50,8 @@ export function usersRoutes(app: App, services: Services): void {
       const id = parseUserId(request.params.id);
       const actor = callerOf(request).user.id;
       const { ifUnchanged: seen, ...change } = request.body;
+      if (Object.keys(change).length === 0)
+        throw invalidField("/role", "is needed, unless disabled is given");
       if (id !== undefined) await refuseAlone(services, request, id, change);
       const before = id && (await users.findCredentialsById(id));
       if (before && seen) refuseChanged(seen, { role: before.role, disabled: before.disabled }, change);

@@ -43,7 +43,11 @@ interface Replayed {
 }
 
 /** Applies the log, and writes each segment before the entry that names its hash. */
-export function replay(log: readonly Logged[], version: number): Replayed {
+export function replay(
+  log: readonly Logged[],
+  version: number,
+  before?: (book: Book, command: Command, at: number) => void,
+): Replayed {
   const files = new MemoryFiles();
   const book = createBook(undefined, { archive: files });
   const accepted: Command[] = [];
@@ -51,6 +55,7 @@ export function replay(log: readonly Logged[], version: number): Replayed {
     const command = decodeLogged(bytes);
     const draft = "type" in command && command.type === "storeSegment" && nextSegmentOf(book);
     if (draft) files.write(draft);
+    if ("type" in command) before?.(book, command as Command, at);
     const [applied] = book.applyAll([command], { index: book.index + 1, at, version } as Entry);
     if ("type" in command && applied?.outcome.status === "accepted") accepted.push(command as Command);
   }

@@ -14,6 +14,8 @@ import {
 } from "../../src/index.ts";
 import { collect } from "../fixtures.ts";
 import { type Golden, goldenFileOf, lackingIn, replay } from "./golden-log.ts";
+import { COMMANDS } from "../../src/all-features/declared.ts";
+import { isRetry, refusalOf } from "../../src/internal/index.ts";
 
 const unpacked = (text: string): Buffer => gunzipSync(Buffer.from(text, "base64"));
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
@@ -46,6 +48,19 @@ describe.each(versions)("version %i", (version) => {
       expect.arrayContaining(lived.archive.segments.map(({ hash }) => hash)),
     );
   });
+
+  if (version === BOOK_VERSION)
+    test("a trial changes nothing, and refuses no command that is then taken", () => {
+      const verdicts = new Map<object, boolean>();
+      const again = replay(log, version, (book, command, at) => {
+        if (command.type === "placeBet" || COMMANDS.declarationOf(command.type).hasTrial !== true) return;
+        // A retry is answered by its key, which a trial does not read.
+        if (!isRetry(book, command)) verdicts.set(command, refusalOf(book, command, at) !== undefined);
+      });
+      expect(again.book.digestParts()).toEqual(golden.parts);
+      expect(again.accepted.filter((command) => verdicts.get(command))).toEqual([]);
+      expect(new Set(verdicts.values()).size).toBe(2);
+    });
 
   test("its snapshot restores that book", async () => {
     const book = await restoreBook([snapshot], { archive: files });

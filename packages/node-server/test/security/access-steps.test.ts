@@ -278,7 +278,7 @@ describe("a second admin", () => {
 describe("an approval's effect", () => {
   async function effectOf(route: string, body: object, id: unknown = 1) {
     const { services } = start();
-    return await GUARDED_LIST.get(route)!.effect!({ params: { id }, body } as never, services, {
+    return await GUARDED_LIST.get(route)!.effect!({ params: { id }, body }, services, {
       actor: "ann",
     } as never);
   }

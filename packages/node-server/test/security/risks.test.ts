@@ -29,7 +29,7 @@ function deskOf(...markets: ReturnType<typeof market>[]): Desk {
 
 function risksOf({ book, now }: Desk, route: string, body: object, more: object = {}) {
   const request = { params: { id: 1 }, query: {}, body, ...more };
-  return GUARDED_LIST.get(route)!.risks!(request as never, { book, now, actor: "admin" } as never);
+  return GUARDED_LIST.get(route)!.risks!(request, { book, now, actor: "admin" } as never);
 }
 
 describe("prices", () => {

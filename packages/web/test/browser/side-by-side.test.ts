@@ -121,7 +121,7 @@ describe.each([false, true])("in a club: %s", (isClub) => {
       matchOf("Cork", "Derby", { inPlay: true, startsAt: inHours(-0.1), closesAt: inHours(2) }),
     ]);
     const setLimit = (marginMax: number) =>
-      call("PUT", `/api/fixtures/${match!.fixtureId}/limit`, { marginMax, reason });
+      call("PUT", `/api/fixtures/${match.fixtureId}/limit`, { marginMax, reason });
     await setLimit(900_000);
     await bob.goto("/admin");
     const cell = bob.getByLabel(/, Cork – Derby$/).and(bob.locator("[data-column=limit]"));

@@ -125,7 +125,11 @@ function takeStep(state: BookState, command: DecideApproval): Rejection | number
       approvals.put(place, command.askedIndex === askedIndex ? { ...entry!, state: move } : superseded);
       return 1;
     }
-    default:
+    case "request_gone":
+    case "request_outdated":
+    case "request_replaced":
+    case "request_done":
+    case "request_refused":
       return state.version < SINCE.approvalCodes ? invalid("id", SENTENCES[move]) : { code: move };
   }
 }

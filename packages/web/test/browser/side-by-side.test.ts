@@ -124,6 +124,7 @@ describe.each([false, true])("in a club: %s", (isClub) => {
       call("PUT", `/api/fixtures/${match.fixtureId}/limit`, { marginMax, reason });
     await setLimit(900_000);
     await bob.goto("/admin");
+    await bob.getByRole("button", { name: "Live", exact: true }).click();
     const cell = bob.getByLabel(/, Cork – Derby$/).and(bob.locator("[data-column=limit]"));
     await expect.poll(() => cell.inputValue()).toBe("9000");
     await cell.fill("8000");

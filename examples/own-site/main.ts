@@ -1,7 +1,7 @@
 // A fan site with its own users and coins, which adds betting with one key and one tag: see docs/guides/your-own-site.md.
 //
 //   QUORUMBOOK_URL=http://127.0.0.1:8080 QUORUMBOOK_KEY=qbk_… node examples/own-site/main.ts
-import { createServer, type IncomingMessage } from "node:http";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { bookUrl, catchUp, connect, db, transfer } from "./coins.ts";
 
@@ -47,7 +47,7 @@ async function tokenOf(user: User | undefined): Promise<string | null> {
   throw new Error(decision.problem.detail);
 }
 
-const server = createServer(async (request, response) => {
+async function serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
   const [user, route] = [userOf(request), `${request.method} ${request.url}`];
   try {
     if (route === "GET /") return void response.setHeader("content-type", "text/html").end(page(user));
@@ -61,11 +61,12 @@ const server = createServer(async (request, response) => {
   } catch (error) {
     response.writeHead(500).end(String(error));
   }
-});
+}
 
 const question = { ref: "derby", question: "Who wins the derby?", outcomes: ["Rovers", "Draw", "United"] };
 const asked = await connect().write("POST /api/games", { body: { ...question, odds: "moving" } });
 if (asked.type !== "accepted") throw new Error(asked.problem.detail);
+const server = createServer((request, response) => void serve(request, response));
 server.listen(port, "127.0.0.1", () => console.log(`The site is at http://127.0.0.1:${port}`));
 
 for (; ; await sleep(2_000)) await catchUp().catch(console.error);

@@ -67,6 +67,8 @@ test("the tag shows live odds, takes a user's bets through a failover, and works
   await ann.page.getByRole("listitem").filter({ hasText: "Won" }).first().waitFor();
   expect(guest.seen.bytes).toBeGreaterThan(0);
   expect(guest.seen.bytes).toBeLessThan(40_000);
+  expect(ann.seen.bytes).toBeGreaterThan(guest.seen.bytes);
+  expect(ann.seen.bytes).toBeLessThan(60_000);
   expect([guest, overlay, ann].flatMap(({ seen }) => [...seen.cookies, ...seen.errors])).toEqual([]);
 
   const port = await freePort();

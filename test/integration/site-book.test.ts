@@ -34,16 +34,17 @@ test("each user's coins add up through kills of the site and of leaders, a new k
   };
 
   for (const killsLeader of [false, true, false, true]) {
-    let isMoving = true;
+    const moving = new AbortController();
     const traffic = USERS.map(async (user) => {
-      for (let turn = 0; isMoving; turn++) await move(user, turn % 2 === 0 ? "deposit" : "withdrawal");
+      for (let turn = 0; !moving.signal.aborted; turn++)
+        await move(user, turn % 2 === 0 ? "deposit" : "withdrawal");
     });
     const before = count("accepted");
     await waitFor("transfers go through", () => count("accepted") > before + 10);
     const leader = (await system.nodes()).find(({ role }) => role === "leader");
     if (killsLeader) await system.cluster("kill", "leader");
     await site.stop("SIGKILL");
-    isMoving = false;
+    moving.abort();
     await Promise.all(traffic);
     if (killsLeader) await system.cluster("restart", leader!.nodeId);
     site = await startSite();

@@ -11,7 +11,7 @@ const RULES = withKindDefaults({ site: SITE });
 const QUESTION = { question: "Rain?", category: "real", outcomes: ["Yes", "No"], pricing: {} } as const;
 
 function siteDesk(...users: string[]): Desk {
-  const desk = deskWith(undefined, { rules: RULES } as never);
+  const desk = deskWith(undefined, { rules: RULES });
   desk.accept("openAccount", { actor: STAFF });
   for (const user of users) {
     desk.accept("setSiteUser", { userId: user, action: "signIn", name: `Fan ${user}` });
@@ -36,7 +36,7 @@ function settle(desk: Desk, gameId: number, winner: string): void {
 const balanceOf = ({ book }: Desk, user: string) => book.account(userId(user))!.balance;
 
 test.each([10, 100, 25_000, 1_000_000])("a usual stake of %d moves even odds by a few percent", (stake) => {
-  const desk = deskWith(undefined, { rules: withKindDefaults({ site: { ...SITE, stake } }) } as never);
+  const desk = deskWith(undefined, { rules: withKindDefaults({ site: { ...SITE, stake } }) });
   desk.accept("setSiteUser", { userId: "ann", action: "signIn" });
   move(desk, "ann", "deposit", stake);
   desk.accept("createGame", QUESTION);
@@ -58,7 +58,7 @@ test("a site's book stays one, gives nothing away, and no other book becomes one
   expect(refusedFor({ site: { coins: "stars", stake: 50 } })).toBeUndefined();
 
   const { site: _site, ...alike } = RULES;
-  const other = deskWith(undefined, { rules: alike } as never);
+  const other = deskWith(undefined, { rules: alike });
   expect(refusedFor({ site: SITE }, other)).toMatchObject({ path: "site" });
   expect(other.answer("setSiteUser", { userId: "ann", action: "signIn" })).toBe("invalid_request");
   const euros = { ...RULES, currency: { code: "EUR", exponent: 0 } };

@@ -92,9 +92,9 @@ computed(() => `${connections.value} ${userId.value}`).subscribe(() => {
   changed();
   // A write is sent again only into the book that it was meant for, and a response says which book this is.
   void commands.call("GET /api/balance", { query: {} }).then(() => writes.resume());
-  void guest.call("GET /api/rules", { query: {} }).then((rules) => {
-    if (rules.ok) coins.value = rules.value.site?.coins ?? "";
-  });
+  void guest
+    .call("GET /api/rules", { query: {} })
+    .then((rules) => rules.ok && (coins.value = rules.value.site?.coins ?? ""));
 });
 setInterval(() => {
   // A token function that has failed is asked again.

@@ -3,7 +3,7 @@ import { computed, effect, type ReadonlySignal, signal, untracked } from "@preac
 import { type BetListing, type Commands, leastOdds, type Problem } from "@quorumbook/client";
 import { isDecided, type Write } from "../writes/write.ts";
 import type { Writes } from "../writes/writes.ts";
-import { guest } from "./connection.ts";
+import { connections, guest } from "./connection.ts";
 import { element, html } from "./dom.ts";
 import type { View } from "./show-question.ts";
 import type { Words } from "./words.ts";
@@ -67,36 +67,30 @@ export function showSlip(place: HTMLElement, view: View, bettor: Bettor): () => 
   };
 
   const stops = [
-    // Each of these reads drops a response that a later request has overtaken.
     effect(() => {
       const [id, user] = [gameId.value, userId.value, changes.value, coins.value];
       if (id === undefined || user === null) return undefined;
-      let isCurrent = true;
-      void Promise.all([
+      const reads = Promise.all([
         commands.call("GET /api/balance", { query: {} }),
         commands.call("GET /api/bets", { query: { gameId: id, limit: BETS_SHOWN } }),
-      ]).then(([money, bets]) => {
-        if (!isCurrent) return;
+      ]);
+      return unlessOvertaken(reads, ([money, bets]) => {
         balance.textContent = money.ok ? words.balance(money.value.balance, coins.peek()) : "";
         if (bets.ok) list.replaceChildren(...bets.value.items.map((bet) => rowOf(bet, words)));
       });
-      return () => void (isCurrent = false);
     }),
     computed(() => `${gameId.value} ${userId.value}`).subscribe(() => {
       said.value = balance.textContent = "";
       list.replaceChildren();
     }),
     effect(() => {
-      const [id, key, amount] = [gameId.value, picked.value, stake.value, version.value];
+      const [id, key, amount] = [gameId.value, picked.value, stake.value, version.value, connections.value];
       if (id === undefined || key === undefined || amount === 0) return undefined;
-      let isCurrent = true;
       const at = question.game.peek()?.outcomes.findIndex((outcome) => outcome.key === key) ?? 0;
-      void guest
-        .call("GET /api/games/:id/odds", { params: { id }, query: { stake: amount } })
-        .then((answer) => {
-          if (isCurrent) quote.value = answer.ok ? (answer.value.odds[at] ?? null) : null;
-        });
-      return () => void (isCurrent = false);
+      const read = guest.call("GET /api/games/:id/odds", { params: { id }, query: { stake: amount } });
+      return unlessOvertaken(read, (answer) => {
+        quote.value = answer.ok ? (answer.value.odds[at] ?? null) : null;
+      });
     }),
     computed(() => `${picked.value} ${stake.value}`).subscribe(() => (quote.value = null)),
     effect(() => {
@@ -110,6 +104,13 @@ export function showSlip(place: HTMLElement, view: View, bettor: Bettor): () => 
     }),
   ];
   return () => untracked(() => stops.forEach((stop) => stop()));
+}
+
+/** @returns what drops the response, for the effect that sends a later request */
+function unlessOvertaken<Value>(read: Promise<Value>, take: (value: Value) => void): () => void {
+  let isCurrent = true;
+  void read.then((value) => isCurrent && take(value));
+  return () => void (isCurrent = false);
 }
 
 function isOver(write: Write): boolean {

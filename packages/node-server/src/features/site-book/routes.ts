@@ -1,5 +1,5 @@
 // The handlers of the routes in `contract.ts`.
-import type { Standing, UserId } from "@quorumbook/betting-core";
+import type { Standing } from "@quorumbook/betting-core";
 import { isSiteBook, siteUserOf, siteUsersPage } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
@@ -42,7 +42,7 @@ export function siteBookRoutes(app: App, services: SiteServices): void {
       const seesIds = isStaff(reply.request.identity!);
       const rowOf = ({ userId, ...tally }: Standing) => ({
         ...tally,
-        name: siteUserOf(book, userId as UserId)?.name ?? null,
+        name: siteUserOf(book, userId)?.name ?? null,
         ...((seesIds || userId === actor) && { userId }),
       });
       const { items, nextCursor, own } = tablePage(book, actor, query);

@@ -65,9 +65,9 @@ test("the tag shows live odds, takes a user's bets through a failover, and works
   for (const { rovers } of [guest, overlay, ann])
     await expect.poll(() => rovers.innerText()).toContain("Winner");
   await ann.page.getByRole("listitem").filter({ hasText: "Won" }).first().waitFor();
-  expect(guest.seen.bytes).toBeGreaterThan(0);
-  expect(guest.seen.bytes).toBeLessThan(40_000);
-  expect(ann.seen.bytes).toBeGreaterThan(guest.seen.bytes);
+  expect(overlay.seen.bytes).toBeGreaterThan(0);
+  expect(overlay.seen.bytes).toBeLessThan(40_000);
+  expect(ann.seen.bytes).toBeGreaterThan(overlay.seen.bytes);
   expect(ann.seen.bytes).toBeLessThan(60_000);
   expect([guest, overlay, ann].flatMap(({ seen }) => [...seen.cookies, ...seen.errors])).toEqual([]);
 

@@ -44,6 +44,8 @@ const EMPTY = [
   "GET /api/admin/multiples/:id/receipt",
   "GET /api/admin/months/:month/journal",
   "GET /api/admin/months/:month/bets",
+  "GET /api/site/users",
+  "GET /api/site/leaderboard",
   "GET /api/auth/oidc/callback",
   "GET /api/auth/site/logo",
 ];

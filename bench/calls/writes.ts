@@ -89,7 +89,7 @@ async function bet({ call, id, as, top, other }: Pass): Promise<void> {
   const picks = [pickOf(top), pickOf(other)];
   const legs = picks.map((pick) => ({ picks: [pick] }));
   await call("POST /api/caps", { as, body: { picks } });
-  await call("POST /api/requests/{key}/give-up", { as });
+  await call("POST /api/requests/{key}/give-up", { id: `lost-by-${id}`, as });
   await call("POST /api/admin/users/{id}/caps", { id, body: { picks } });
   await call("POST /api/multiples/preview", { as, body: { legs } });
   await call("POST /api/admin/users/{id}/multiples/preview", { id, body: { legs } });

@@ -17,6 +17,8 @@ const EXPENSIVE: Readonly<Record<ExpensiveRequest, { burst: number; refillPerSec
   proofs: { burst: 200, refillPerSecond: 50 },
   /** Each change stays in the audit log permanently. */
   limits: { burst: 60, refillPerSecond: 1 / 3 },
+  /** A closed key lasts 24 times as long as that of a refused bet, and must not let one user take more memory. */
+  givingUp: { burst: BURST, refillPerSecond: Math.floor(REFILL_PER_SECOND / 24) },
 };
 /**
  * One address may send this many anonymous requests a second: public reads, token checks and unknown paths. A page
@@ -62,6 +64,7 @@ export class RateLimiter {
     cashOut: new Map<string, TokenBucket>(),
     proofs: new Map<string, TokenBucket>(),
     limits: new Map<string, TokenBucket>(),
+    givingUp: new Map<string, TokenBucket>(),
   };
   readonly #addresses = new Map<string, TokenBucket>();
   readonly #openings = new Map<string, TokenBucket>();

@@ -20,7 +20,7 @@ export function requireRole(role: Role, guard: Guard, isWrite: boolean): void {
 export function isAllowed(role: Role, guard: Guard, isWrite: boolean): boolean {
   if (guard.access === "admin") return role === "admin" || guard.staff.some((staff) => staff === role);
   if (guard.access === "operator") return role === "admin" || role === "operator";
-  return isCustomer(role) || !isWrite;
+  return isCustomer(role) || !isWrite || "everyRole" in guard;
 }
 
 /** The rule that the book lacks for this role to call the route, if there is one. */

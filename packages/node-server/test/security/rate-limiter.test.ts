@@ -26,6 +26,15 @@ it("a user may burst, then is held to the refill rate; others are not affected",
   expect(taken(limiter, "ann", 500)).toBe(50);
 });
 
+it("a day of closed keys is no more than an hour of refused bets", () => {
+  let time = 0;
+  const limiter = new RateLimiter(1, () => time);
+  const closing = { take: (user: string) => limiter.takeExpensive("givingUp", user) } as RateLimiter;
+  expect([taken(closing, "ann", 2_001), taken(limiter, "ann", 2_001)]).toEqual([2_000, 2_000]);
+  time += 1_000;
+  expect([taken(closing, "ann", 501), taken(limiter, "ann", 501)]).toEqual([20, 500]);
+});
+
 it("cash-outs and changes of limits have lower rates, which do not block bets", () => {
   let time = 0;
   const limiter = new RateLimiter(1, () => time);

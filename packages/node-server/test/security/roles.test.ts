@@ -37,6 +37,7 @@ it("support writes only what protects a customer, and of the admins' routes read
   ).toEqual([
     "POST /api/admin/users/{id}/break",
     "POST /api/admin/users/{id}/link",
+    "POST /api/requests/{key}/give-up",
     "POST /api/admin/users/{id}/multiples/preview",
     "POST /api/admin/users/{id}/caps",
   ]);
@@ -49,7 +50,7 @@ it("a trader writes only matches, prices and results, and reads no customer", as
   );
   expect(
     routes.filter((route) =>
-      /void-bets|users|cluster|^(?!GET)(?!.*\/(?:games|fixtures|facts|teams|competitions|ratings|prices|model|feeds|inbox|approvals\/preview|emergency-stop))/.test(
+      /void-bets|users|cluster|^(?!GET)(?!.*\/(?:games|fixtures|facts|teams|competitions|ratings|prices|model|feeds|inbox|approvals\/preview|emergency-stop|requests))/.test(
         route,
       ),
     ),

@@ -2,7 +2,7 @@
 // attempt under the key, also one from before the program restarted.
 import type { Answer } from "./http-client.ts";
 import { newKey } from "./new-key.ts";
-import { leavesOutcomeOpen, type Problem } from "./problem.ts";
+import { isStoredRefusal, leavesOutcomeOpen, type Problem } from "./problem.ts";
 import { wait } from "./timers.ts";
 import { type Decision, type DecisionOptions, untilDecided } from "./until-decided.ts";
 
@@ -10,8 +10,6 @@ import { type Decision, type DecisionOptions, untilDecided } from "./until-decid
 const MALFORMED = ["invalid_request", "invalid_odds", "payload_too_large", "unsupported_media_type"];
 /** A write under this key is done, may be done, or may still be approved by a second admin. */
 const NO_REFUSALS = ["already_done", "idempotency_conflict", "second_person_required"];
-/** The book stores no key for these, so it would decide a late copy afresh. */
-const NOT_STORED = ["frozen", "payments_off"];
 
 /** Retries a write until it is decided. A `key` among the options is the caller's own, so an earlier attempt may exist. */
 export async function decideWrite<Value>(
@@ -32,8 +30,7 @@ export async function decideWrite<Value>(
 }
 
 /** Only the book's own decision, which has a log index, says what has become of an earlier attempt. */
-function isFinal({ code, commandIndex }: Problem, mayHaveHappened: boolean): boolean {
-  if (NO_REFUSALS.includes(code)) return false;
-  if (!mayHaveHappened || code === "given_up" || MALFORMED.includes(code)) return true;
-  return commandIndex !== undefined && !NOT_STORED.includes(code);
+function isFinal(problem: Problem, mayHaveHappened: boolean): boolean {
+  if (NO_REFUSALS.includes(problem.code)) return false;
+  return !mayHaveHappened || MALFORMED.includes(problem.code) || isStoredRefusal(problem);
 }

@@ -29,6 +29,7 @@ export {
   BET_WAITING,
   factNumber,
   isSafeToRetry,
+  isStoredRefusal,
   leavesOutcomeOpen,
   NETWORK_FAILED,
   networkProblem,

@@ -50,6 +50,19 @@ const SAFE_TO_RETRY: ReadonlySet<string> = new Set<ProblemCode | typeof NOT_CONN
   NOT_CONNECTED,
 ]);
 
+/** The book stores none of these under the request's key: it holds another outcome there, or would decide a copy afresh. */
+const NOT_STORED: ReadonlySet<string> = new Set<ProblemCode>([
+  "idempotency_conflict",
+  "frozen",
+  "set_aside",
+  "payments_off",
+]);
+
+/** True if the book has stored this refusal under the request's key, so it holds for every attempt with that key. */
+export function isStoredRefusal({ code, commandIndex }: Problem): boolean {
+  return code === "given_up" || (commandIndex !== undefined && !NOT_STORED.has(code));
+}
+
 /** True if the attempt may yet take effect: only a repeat with the same key finds out. */
 export function leavesOutcomeOpen({ code }: Problem): boolean {
   return OUTCOME_OPEN.has(code);

@@ -27,6 +27,7 @@ test.each([
   ["a write that is done", "undecided", OWN, [problem("already_done", 409, BY_BOOK)]],
   ["another request under the key", "undecided", OWN, [problem("idempotency_conflict", 409, BY_BOOK)]],
   ["a freeze that a late copy could outlast", "undecided", OWN, [problem("frozen", 409, BY_BOOK)]],
+  ["a failure that a release could carry out", "undecided", OWN, [problem("set_aside", 409, BY_BOOK)]],
   ["a key that was given up", "refused", OWN, [problem("given_up", 409)]],
   ["a request for approval", "undecided", {}, [problem("second_person_required", 403, BY_BOOK)]],
 ])("after %s, a deposit is %s", async (_, type, options, attempts) => {

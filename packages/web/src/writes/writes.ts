@@ -5,6 +5,7 @@ import {
   type Answer,
   BET_WAITING,
   isSafeToRetry,
+  isStoredRefusal,
   leavesOutcomeOpen,
   type Problem,
   retryPause,
@@ -65,7 +66,7 @@ interface Question {
 
 const NO_ANSWER = { ok: false, problem: IN_NOTICE } as const;
 /** A node gives these only after it has looked the key up. A replaced pick is the page's own finding. */
-const COVER_ALL_ATTEMPTS = ["already_done", "given_up", "second_person_required", "pick_replaced"];
+const COVER_ALL_ATTEMPTS = ["already_done", "second_person_required", "pick_replaced"];
 const PAUSE_MS = 300;
 const PAUSE_MS_MAX = 5_000;
 /** How often a write is retried that has certainly done nothing. An election takes a second or two. */
@@ -371,7 +372,7 @@ export class Writes {
   /** Only the book's own refusal covers an earlier attempt. A node may refuse a repeat because the first has happened. */
   async #endInDoubt(key: string, problem: Problem): Promise<void> {
     const refusal = { ok: false, problem } as const;
-    if (problem.commandIndex !== undefined || COVER_ALL_ATTEMPTS.includes(problem.code))
+    if (isStoredRefusal(problem) || COVER_ALL_ATTEMPTS.includes(problem.code))
       return this.decide(key, refusal);
     if (problem.code === "unauthenticated" || problem.code === "history_changed") return;
     const write = this.log.find(key);

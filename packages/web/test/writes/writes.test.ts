@@ -305,6 +305,23 @@ test.each([
   expect(states()).toEqual([state]);
 });
 
+test.each([
+  ["loses responses", "idempotency_conflict", "done", 0],
+  ["loses requests", "frozen", "refused", 1],
+  ["loses requests", "insufficient_balance", "refused", 0],
+] as const)(
+  "on a network that %s, the book's %s for the retry ends as %s",
+  async (network, code, state, closed) => {
+    const { world, load, pass, states } = newWorld();
+    world.network = network;
+    load().send(WITHDRAWAL);
+    await pass();
+    Object.assign(world, { network: "up", refuses: refusal(code, { commandIndex: 7 }) });
+    await pass();
+    expect([states(), world.closed.length]).toEqual([[state], closed]);
+  },
+);
+
 test("a cluster without a leader refuses in the end, because nothing has happened", async () => {
   const { world, load, pass } = newWorld();
   world.refuses = refusal("no_leader");

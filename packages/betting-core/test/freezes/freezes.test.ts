@@ -181,6 +181,18 @@ describe("a freeze never fails open", () => {
     expect(bet(desk, 1)).toBe("excluded");
   });
 
+  it("a frozen customer who gives up is told that a kept self-exclusion waits, and then that it was done", () => {
+    const desk = twoMatches();
+    const limits = { ...NO_LIMITS, excludedUntil: desk.now + 30 * DAY };
+    const index = setAside(desk, command("setLimits", { actor: "alice", key: "kept-key", limits }));
+    const giveUp = (requestKey: string) =>
+      desk.accept("giveUpRequest", { actor: "alice", requestKey, sentAt: desk.now }).request.status;
+    expect([giveUp("kept-key"), giveUp("lost-key")]).toEqual(["waiting", "rejected"]);
+    const releasing = command("releaseFreeze", { key: "release-key", index, reason });
+    expect([desk.apply(releasing).replayed, desk.apply(releasing).replayed]).toEqual([false, true]);
+    expect([bet(desk, 1), giveUp("kept-key")]).toEqual(["excluded", "accepted"]);
+  });
+
   it("a self-exclusion is not lost behind a limit that has failed", () => {
     const desk = twoMatches();
     setAside(desk, command("setLimits", dayLimit(5_000)));
@@ -308,7 +320,7 @@ describe("nobody can cause rebuild after rebuild", () => {
       desk.now += ms;
       return desk.answer("decideApproval", step);
     };
-    expect([answerAfter(59_999), answerAfter(1)]).toEqual(["set_aside", "invalid_request"]);
+    expect([answerAfter(59_999), answerAfter(1)]).toEqual(["set_aside", "request_gone"]);
   });
 
   it("the list ends at 500 subjects, and bets stop until one is released", () => {

@@ -2,6 +2,7 @@
 import { SYSTEM } from "@quorumbook/betting-core";
 import { expect, it, onTestFinished } from "vitest";
 import { GUARDED_ACTIONS } from "../../src/contract/route.ts";
+import { ROLES } from "../../src/security/roles.ts";
 import { BOB, reason, Scene, type Write } from "../retries/scene.ts";
 import { HOUR } from "../support/match-day.ts";
 import { expectProblem, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
@@ -51,6 +52,23 @@ it("only its owner closes a key, with one entry, and it stays closed for a day",
   expectProblem(await s.send(DEPOSIT, KEY), 409, "given_up");
   await s.pass(1);
   expect((await s.send(DEPOSIT, KEY)).status).toBe(201);
+});
+
+it("every role can give its own request up", async () => {
+  const s = await newScene();
+  for (const role of ROLES)
+    expect(await s.giveUp(BANKROLL, KEY, 0, { as: role, role }), role).toEqual(GIVEN_UP);
+});
+
+it("the refusal of a retry says nothing about a first attempt whose key has expired", async () => {
+  const s = await newScene();
+  const { path } = await s.game();
+  const prices: Write = [`PUT ${path}/prices`, { odds: [1.5, 2.5] }];
+  expect((await s.send(prices, KEY)).status).toBe(200);
+  await s.must(`POST ${path}/void`, { reason });
+  await s.pass(HOUR);
+  expectProblem(await s.send(prices, KEY), 409, "wrong_status");
+  expect(await s.giveUp(prices, KEY, HOUR)).toEqual({ status: "unknown" });
 });
 
 it("a refusal that was reported holds for a day, although its cause has gone", async () => {
@@ -141,6 +159,35 @@ it("a declined request is closed, and a late copy does not file it again", async
   expect(await s.giveUp(BANKROLL, KEY)).toEqual(GIVEN_UP);
   expectProblem(await s.send(BANKROLL, KEY), 409, "given_up");
   expect((await s.state()).requests).toEqual([]);
+});
+
+/** Leaves an approved request in the inbox, as a node does that fails before it has carried the request out. */
+async function interruptedApproval(s: Scene) {
+  const { approval, inboxId: id } = (await s.send(BANKROLL)).body;
+  const submit = (step: object) =>
+    s.node.node.services.gateway.submit({ type: "decideApproval", id, ...step } as never);
+  await submit({ actor: "bob", step: "approve", askedIndex: id, partOf: KEY });
+  return { id: Number(id), submit, approver: { ...BOB, headers: { "book-approval": String(approval) } } };
+}
+
+it("an approval that was interrupted waits only until its request expires", async () => {
+  const s = await newScene({ secondPerson: GUARDED_ACTIONS });
+  const { submit, id } = await interruptedApproval(s);
+  await s.pass(23 * HOUR);
+  await submit({ actor: "bob", step: "approve", askedIndex: id, partOf: KEY });
+  expect(await s.giveUp(BANKROLL, KEY, 23 * HOUR, BOB)).toEqual({ status: "waiting" });
+  await s.pass(HOUR);
+  expect(await s.giveUp(BANKROLL, KEY, 24 * HOUR, BOB)).toEqual({ status: "unknown" });
+});
+
+it("a late copy of a refused approval does nothing, and its answer outlasts the request", async () => {
+  const s = await newScene({ secondPerson: GUARDED_ACTIONS });
+  const { id, submit, approver } = await interruptedApproval(s);
+  await submit({ actor: SYSTEM, step: "refuse", refusal: "It is frozen." });
+  expect(await s.giveUp(BANKROLL, KEY, 0, BOB)).toEqual({ status: "rejected" });
+  expectProblem(await s.send(BANKROLL, KEY, approver), 409, "given_up");
+  await s.send([`DELETE /api/admin/inbox/${id}`], "the-decline", BOB);
+  expect(await s.giveUp(BANKROLL, KEY, 0, BOB)).toEqual({ status: "rejected" });
 });
 
 it("a write that ignores its key is never called undone, and a read cannot be given up", async () => {

@@ -12,7 +12,7 @@ import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { hashRequest } from "../../kernel/keys/hash-request.ts";
 import { findKey, findTrace } from "../../kernel/keys/parts.ts";
-import { requestOf } from "../../kernel/keys/repeats.ts";
+import { selectOwnKey } from "../../kernel/keys/repeats.ts";
 import { DAY, HOUR, LIFETIME_MS } from "../../kernel/keys/requests-table.ts";
 import { fateOf, fateOfResult, type RequestFate } from "./request-fate.ts";
 
@@ -48,9 +48,7 @@ export const giveUpRequest: Declaration<GiveUpRequest, { readonly request: Reque
   decide(state, command) {
     if (command.key === command.requestKey) return invalid("key", "must differ from requestKey");
     const { status, code } = giveUp(state, command);
-    // The decision is stored under the current key, which must be this command's own again.
-    const own = requestOf(state, command);
-    if (own !== undefined) state.requests.find(own.low, own.high, own.fingerprint, state.at);
+    selectOwnKey(state, command);
     return code === undefined ? FIRST_STATUS + STATUSES.indexOf(status) : RESULT[code];
   },
 
@@ -61,27 +59,41 @@ export const giveUpRequest: Declaration<GiveUpRequest, { readonly request: Reque
 };
 
 function giveUp(state: BookState, command: GiveUpRequest): RequestFate {
-  const { requests, commands, index, at } = state;
-  const { type, actor, requestKey } = command;
+  const { requests, at } = state;
+  const { actor, requestKey } = command;
   const fate = fateOf(state, actor, requestKey, at);
-  if (fate !== undefined && fate.code === undefined) return fate;
+  if (fate !== undefined && fate.code === undefined) {
+    // A late copy of a refused approval would try the request once more.
+    if (fate.status === "rejected") closeKey(state, command);
+    return fate;
+  }
   const slot = findKey(state, actor, requestKey, at);
+  const decidedAt = slot === 0 ? at : requests.timeOf(slot);
+  // A key that may have been used stays open. Otherwise a retry of a write that stands would be told that it never happened.
+  // For the same reason, the refusal of so late a retry says nothing about the first attempt.
+  if (mayHaveExpired(command, decidedAt)) return { status: "unknown" };
   if (fate !== undefined && fate.code !== "given_up") {
     // A refusal lasts an hour, after which a late copy would be decided afresh.
     requests.keepForADay(slot, at);
     return fate;
   }
-  // A key that may have been used stays open. Otherwise a retry of a write that stands would be told that it never happened.
-  if (mayHaveForgotten(state, command, slot === 0 ? at : requests.timeOf(slot))) return { status: "unknown" };
-  if (findKey(state, actor, requestKey, at) === 0)
-    requests.record(DAY, commands.byteOf(type), 0, RESULT.given_up, index, at);
+  if (mayLackRecord(state, command)) return { status: "unknown" };
+  closeKey(state, command);
   return { status: "rejected", code: "given_up" };
 }
 
-function mayHaveForgotten(state: BookState, command: GiveUpRequest, closedAt: number): boolean {
+function closeKey(state: BookState, { type, actor, requestKey }: GiveUpRequest): void {
+  const { requests, commands, index, at } = state;
+  if (findKey(state, actor, requestKey, at) === 0)
+    requests.record(DAY, commands.byteOf(type), 0, RESULT.given_up, index, at);
+}
+
+function mayHaveExpired({ sentAt, lastsADay = false }: GiveUpRequest, at: number): boolean {
+  return at - sentAt > LIFETIME_MS[lastsADay ? DAY : HOUR] - AGE_MARGIN_MS;
+}
+
+function mayLackRecord(state: BookState, { actor, requestKey, sentAt }: GiveUpRequest): boolean {
   const { archive, bookNames, hasher, questionKeys, requests, at } = state;
-  const { actor, requestKey, sentAt, lastsADay = false } = command;
-  if (closedAt - sentAt > LIFETIME_MS[lastsADay ? DAY : HOUR] - AGE_MARGIN_MS) return true;
   const upgrade = findUpgrade(state, at);
   const restoredAt = bookNames.get(bookNames.count)?.restore?.lacksUntil ?? Number.NEGATIVE_INFINITY;
   const completeSince = upgrade === 0 ? restoredAt : Math.max(restoredAt, requests.timeOf(upgrade));

@@ -43,12 +43,16 @@ export function fateOf(state: BookState, actor: UserId, key: string, at: number)
   // The release of the freeze will carry it out.
   if (freezes.all.some((each) => each.actor === actor && each.key === key && each.protection !== undefined))
     return { status: "waiting" };
+  if (traceOf("releaseFreeze") !== undefined) return { status: "accepted" };
+  const slot = findKey(state, actor, key, at);
+  const own = slot === 0 ? undefined : fateOfResult(requests.recordOf(slot).result);
   const approved = traceOf("decideApproval");
-  if (approved !== undefined) return fateOfApproval(entryOf(state, "askedIndex", approved));
+  // Only a refused approval is closed after it has arrived, and its answer must outlast its entry.
+  if (approved !== undefined && own?.code === "given_up") return { status: "rejected" };
+  if (approved !== undefined) return fateOfApproval(entryOf(state, "askedIndex", approved), at);
   // A node notes with this command that an approved request is done, also if it ran under the key of an adopting admin.
   if (traceOf("openAccount") !== undefined) return { status: "accepted" };
-  const slot = findKey(state, actor, key, at);
-  if (slot !== 0) return fateOfResult(requests.recordOf(slot).result);
+  if (own !== undefined) return own;
   if (ITEMS.some((type) => traceOf(type) !== undefined)) return { status: "begun" };
   const entry = entryOf(state, "id", traceOf("askApproval"));
   return entry !== undefined && mayBeCarriedOut(state, entry, at) ? { status: "filed" } : undefined;
@@ -71,10 +75,11 @@ function entryOf(
 }
 
 /** An approval runs under the key of its request's author, so only the inbox knows how it has ended. */
-function fateOfApproval(entry: ApprovalRecord | undefined): RequestFate {
+function fateOfApproval(entry: ApprovalRecord | undefined, at: number): RequestFate {
   if (entry?.state === "done") return { status: "accepted" };
   if (entry?.state === "refused") return { status: "rejected" };
-  return { status: entry?.state === "approved" ? "waiting" : "unknown" };
+  // If its node has failed while it carried the request out, nothing ends the entry before it expires.
+  return { status: entry?.state === "approved" && at < entry.expiresAt ? "waiting" : "unknown" };
 }
 
 function mayBeCarriedOut(state: BookState, entry: ApprovalRecord, at: number): boolean {

@@ -77,6 +77,8 @@ export function frozenRefusal(state: BookState, command: Command): Rejection | u
       ? keptOrRefused(state, command, failed)
       : undefined;
   if (failed.length > 0) return SET_ASIDE;
+  // It touches no account, and a frozen customer must still learn what became of their request.
+  if (type === "giveUpRequest") return typeFailsOften(freezes, type, at) ? FROZEN : undefined;
   const isCustomer = isCustomers(state, command);
   const isOnFrozen =
     subjects.some((subject) => subject.kind !== "book" && freezes.has(subject)) ||

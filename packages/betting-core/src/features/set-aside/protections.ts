@@ -4,6 +4,7 @@
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Command } from "../../all-features/commands.ts";
 import type { Declaration } from "../../all-features/declared.ts";
+import { isRefusal } from "../../kernel/base/rejected.ts";
 import { closeGame, suspendGame } from "../../kernel/games/change-status.ts";
 import { setTerms } from "../customers/set-terms.ts";
 import { setLimits, withoutLoosening } from "../limits/set-limits.ts";
@@ -31,11 +32,13 @@ export function isProtection(command: Command): boolean {
   return PROTECTIONS.some(([{ type }]) => type === command.type);
 }
 
-/** A refusal is passed over: it means that there is nothing left to protect. */
-export function carryOutProtection(state: BookState, kept: Command): void {
+/**
+ * A refusal is passed over: it means that there is nothing left to protect.
+ *
+ * @returns whether it was accepted
+ */
+export function carryOutProtection(state: BookState, kept: Command): boolean {
   const command = kept.type === "setLimits" ? withoutLoosening(state, kept) : kept;
-  for (const [declaration, strict] of PROTECTIONS) {
-    if (declaration.type === command.type)
-      (declaration as Declaration<Command, object>).decide(state, { ...command, ...strict });
-  }
+  const [declaration, strict] = PROTECTIONS.find(([{ type }]) => type === command.type)!;
+  return !isRefusal((declaration as Declaration<Command, object>).decide(state, { ...command, ...strict }));
 }

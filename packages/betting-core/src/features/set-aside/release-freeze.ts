@@ -9,6 +9,8 @@ import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import { STOP } from "../../kernel/games/game-record.ts";
 import { stopGame } from "../../kernel/games/stops.ts";
+import { leaveTrace } from "../../kernel/keys/parts.ts";
+import { selectOwnKey } from "../../kernel/keys/repeats.ts";
 import { isWaitingFrozen } from "../in-play/frozen-requests.ts";
 import { gamesOfWaiting } from "../in-play/waiting-table.ts";
 import { recordOf } from "../multiples/multiple-row.ts";
@@ -39,7 +41,8 @@ export const releaseFreeze: Declaration<ReleaseFreeze, Changed> = {
   subjects: ({ index }, { freezes }) =>
     freezes.all.flatMap((each) => (each.index === index ? [each.subject] : [])),
 
-  decide(state, { type, actor, index, reason }) {
+  decide(state, command) {
+    const { type, actor, index, reason } = command;
     const { freezes, waiting } = state;
     const names = new Set(freezes.all.flatMap((each) => (each.index === index ? nameOf(each.subject) : [])));
     if (names.size === 0) return 0;
@@ -53,8 +56,13 @@ export const releaseFreeze: Declaration<ReleaseFreeze, Changed> = {
     state.passedBy.clear();
     // A request in play must not be accepted long after its moment.
     for (const record of heldBack) waiting.markVoided(record, gamesOfWaiting(record)[0]!);
-    for (const { subject, protection, at } of released) {
-      if (protection !== undefined) carryOutProtection(state, protection);
+    for (const { subject, protection, at, actor: sender, key } of released) {
+      const isDone = protection !== undefined && carryOutProtection(state, protection);
+      // Its key has no record, so its sender could be told that it never happened.
+      if (isDone && key !== undefined && state.version >= SINCE.givingUp) {
+        leaveTrace(state, { type, actor: sender, partOf: key }, 0);
+        selectOwnKey(state, command);
+      }
       // The markets have missed new prices and scores, so a trader must open them.
       for (const game of gamesOf(state, subject)) {
         if (state.version >= SINCE.stops) stopMarket(state, game, "freeze", actor, UNCHECKED);

@@ -26,6 +26,12 @@ export function requestOf(state: KernelState, command: AnyCommand): RequestHash 
   return command.key === undefined ? undefined : hashCommand(state, command, command.key);
 }
 
+/** A rule that has looked at other keys calls this last, because its decision is stored under the current key. */
+export function selectOwnKey(state: KernelState, command: AnyCommand): void {
+  const own = requestOf(state, command);
+  if (own !== undefined) state.requests.find(own.low, own.high, own.fingerprint, state.at);
+}
+
 /** Returns nothing for a new request. */
 export function answerRepeat(
   state: KernelState,

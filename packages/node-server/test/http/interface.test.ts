@@ -67,6 +67,7 @@ const ROUTES: readonly RouteCase[] = ROUTE_LIST.flatMap((routes) => Object.entri
     const url = pattern
       .replace("members/:id", "members/node1")
       .replace(":month", "2020-01")
+      .replace(":key", "some-key")
       .replaceAll(/:\w+/g, "1");
     return {
       method,

@@ -54,6 +54,15 @@ it("only its owner closes a key, with one entry, and it stays closed for a day",
   expect((await s.send(DEPOSIT, KEY)).status).toBe(201);
 });
 
+it("a key is read as its header is, and what no header can hold is refused", async () => {
+  const s = await newScene();
+  expect((await s.send(DEPOSIT, `"${KEY}"`)).status).toBe(201);
+  for (const key of [`%22${KEY}%22`, `${KEY}%20`])
+    expect(await s.giveUp(DEPOSIT, key)).toEqual({ status: "accepted" });
+  const body = { request: DEPOSIT[0], ageMs: 0 };
+  expectProblem(await s.send(["POST /api/requests/short/give-up", body, "ann"]), 400, "invalid_request");
+});
+
 it("every role can give its own request up", async () => {
   const s = await newScene();
   for (const role of ROLES)

@@ -56,7 +56,7 @@ function triesOf(day: MatchDay): Record<string, Try[]> {
     "POST /api/withdrawals": [["alone", 0, { amount: MUCH }]],
     "POST /api/payments/:id/cancel": [["alone", 99]],
     "POST /api/allowance": [["alone"]],
-    "POST /api/requests/:key/give-up": [["alone", 0, { request: "POST /api/bets", ageMs: 0 }]],
+    "POST /api/requests/:key/give-up": [["alone", 12_345_678, { request: "POST /api/bets", ageMs: 0 }]],
     "POST /api/room/refill": [["alone"]],
     "POST /api/site/tokens": [["alone", 0, { userId: "cy" }]],
     "PUT /api/site/users/:id": [["alone", "cy", { blocked: true }]],

@@ -13,7 +13,7 @@ const request = {
   body: {},
 } as const;
 
-async function withRequest(fate: "waiting" | "done" | "gone" | undefined) {
+async function withRequest(fate: "waiting" | "done" | "gone" | "foreign" | undefined) {
   let stored = "[]";
   const storage = {
     load: () => JSON.parse(stored),

@@ -4,6 +4,7 @@ import { fateOfRequest, SINCE } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
 import type { Route } from "../../contract/route.ts";
 import type { App } from "../../http/app-type.ts";
+import { keyOf } from "../../http/request-headers.ts";
 import { accepted } from "../../http/request-steps.ts";
 import { logTime } from "../../http/route-steps.ts";
 import { type Call, serve } from "../../http/serve.ts";
@@ -25,11 +26,14 @@ export function requestRoutes(
   };
   serve(app, services, REQUEST_ROUTES, {
     async "GET /api/requests/:key"({ params: { key } }, call) {
-      const { status, ...rest } = await read(key, call);
+      const { status, ...rest } = await read(keyOf(key) ?? key, call);
       return { status: status === "filed" || status === "begun" ? ("unknown" as const) : status, ...rest };
     },
-    async "POST /api/requests/:key/give-up"({ params: { key }, body: { request, ageMs } }, call) {
+    async "POST /api/requests/:key/give-up"({ params, body: { request, ageMs } }, call) {
       const { actor, deadline, reply } = call;
+      // A header loses its quotes and the spaces around it. Closing another spelling would deny a write that stands.
+      const key = keyOf(params.key.trim());
+      if (key === undefined) throw invalidField("key", "must have 8 to 64 URL-safe characters");
       const kind = kindOf(request);
       if (kind === undefined)
         throw invalidField("/request", "must be the method and the path of a write, such as POST /api/bets");

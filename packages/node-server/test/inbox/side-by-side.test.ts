@@ -274,7 +274,7 @@ describe("a statement", () => {
       kind: "deposit",
       amount: 6_000,
       reference,
-      paymentId: null,
+      asNew: true,
     });
     expect(balance()).toBe(6_000);
   });

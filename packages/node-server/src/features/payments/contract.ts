@@ -2,7 +2,7 @@
 import { Type } from "typebox";
 import { Consistency, EmptyBody, IdParams, PageQuery, paging, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { Amount, closed, Id, orNull, pageOf, Text, Time, UserId } from "../../contract/scalars.ts";
+import { Amount, closed, Id, pageOf, Text, Time, UserId } from "../../contract/scalars.ts";
 import {
   HoldCause,
   PaymentAnswer,
@@ -97,9 +97,11 @@ export const PAYMENT_ROUTES = {
       reference: Reference,
       reason: Type.Optional(Text),
       paymentId: Type.Optional(
-        Type.With(orNull(Id), {
-          description:
-            "The customer's own deposit that this transfer pays. With null it is a new deposit, whatever its reference names",
+        Type.With(Id, { description: "The customer's own deposit that this transfer pays" }),
+      ),
+      asNew: Type.Optional(
+        Type.Literal(true, {
+          description: "Without `paymentId`: it is a new deposit, whatever its reference names",
         }),
       ),
     }),

@@ -10,19 +10,16 @@ interface Entry {
   readonly userId: string;
   readonly kind: string;
   readonly reference: string;
+  readonly asNew?: true | undefined;
 }
 
-/**
- * Returns the id of the deposit that this entry confirms, or has confirmed. It may read a file.
- *
- * @param paymentId null if the caller says that it is a new deposit
- */
+/** Returns the id of the deposit that this entry confirms, or has confirmed. It may read a file. */
 export function depositToConfirm(
   services: BookServices,
   entry: Entry,
-  paymentId?: number | null,
+  paymentId?: number,
 ): number | undefined {
-  if (paymentId === null) return undefined;
+  if (paymentId === undefined && entry.asNew === true) return undefined;
   const found = depositExplaining(services.machine.book, entry, paymentId);
   const isTaken =
     found !== undefined && paymentId === undefined && isPromised(services, found, entry.reference);

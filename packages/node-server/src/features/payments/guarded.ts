@@ -24,8 +24,8 @@ export const GUARDED_PAYMENTS: GuardedRoutes<typeof PAYMENT_ROUTES> = {
       );
       return paymentId === undefined ? undefined : { fields: { paymentId } };
     },
-    check({ body: { paymentId: named, ...body } }, scene) {
-      const paymentId = depositToConfirm(scene.services, body, named);
+    check({ body: { paymentId: named, asNew, ...body } }, scene) {
+      const paymentId = depositToConfirm(scene.services, { ...body, asNew }, named);
       const moved = { reference: body.reference, amount: someAmount(body.amount) };
       if (paymentId !== undefined) tryCommand(scene, "confirmPayment", { paymentId, ...moved });
       else tryCommand(scene, "enterPayment", { ...body, userId: body.userId as UserId, ...moved });

@@ -137,7 +137,7 @@ const Difference = closed({
   confirms: Type.Optional(
     Type.With(Id, {
       description:
-        "With `earlier`: the open deposit that this transfer pays. Pass it on as `paymentId`, and null if it is absent",
+        "With `earlier`: the open deposit that this transfer pays. Pass it on as `paymentId`, or `asNew` if it is absent",
     }),
   ),
   earlier: Type.Optional(

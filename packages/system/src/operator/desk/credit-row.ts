@@ -52,7 +52,7 @@ export async function creditRow(
     kind: "deposit",
     amount,
     reference,
-    paymentId: confirms ?? null,
+    ...(confirms ? { paymentId: confirms } : { asNew: true as const }),
   } as const;
   const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments", { body }, key));
   output.answer(done, `Credited as payment ${done.payment.id}. Balance: ${desk.money(done.balance)}.`);

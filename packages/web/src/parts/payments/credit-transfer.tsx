@@ -22,7 +22,13 @@ export function CreditTransfer({ row: { userId, amount, reference, earlier, conf
     setState({ isBusy: true });
     const answer = await (sameAs === undefined
       ? commands.call(ROUTE, {
-          body: { userId, kind: "deposit", amount, reference, paymentId: confirms ?? null },
+          body: {
+            userId,
+            kind: "deposit",
+            amount,
+            reference,
+            ...(confirms ? { paymentId: confirms } : { asNew: true }),
+          },
         })
       : commands.call("POST /api/admin/payments/:id/confirm", {
           params: { id: sameAs },

@@ -192,10 +192,13 @@ export class Writes {
 
   /** Ends a write with its outcome. */
   decide(key: string, answer: Answer<unknown>): void {
+    const isDoneEarlier = !answer.ok && answer.problem.code === "already_done";
+    // Its form expects the route's own response, and would show this one as a refusal.
+    if (isDoneEarlier) this.#handOver(key);
     const before = this.log.find(key);
     const caller = this.#callers.get(key);
     if (before && !isDecided(before)) {
-      const problem = answer.ok || answer.problem.code === "already_done" ? undefined : answer.problem;
+      const problem = answer.ok || isDoneEarlier ? undefined : answer.problem;
       const isFiled = problem?.code === "second_person_required";
       // Without an entry in the inbox, it waits only if its form shows the link for the second admin.
       const isShownByForm =

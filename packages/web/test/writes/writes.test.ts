@@ -322,6 +322,13 @@ test.each([
   },
 );
 
+test("a write that was already done ends in a notice, and its form gets no refusal", async () => {
+  const { world, load, states } = newWorld();
+  world.refuses = refusal("already_done");
+  expect(await load().send(WITHDRAWAL).answer).toEqual({ ok: false, problem: IN_NOTICE });
+  expect(states()).toEqual(["done"]);
+});
+
 test("a cluster without a leader refuses in the end, because nothing has happened", async () => {
   const { world, load, pass } = newWorld();
   world.refuses = refusal("no_leader");

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Each kind of write over a network that fails: the book has it at most once, and the screen says what the book has.
 import type { RoundSheet } from "@quorumbook/client";
 import { assertNo, NO_GUARDS } from "@quorumbook/test-support";

@@ -6,7 +6,7 @@ import type { Machine } from "../site/machine.ts";
 import { cut } from "../site/partition.ts";
 import { Site } from "../site/site.ts";
 import { signIn, valueOf } from "../site/visits.ts";
-import { mainStory } from "../story.ts";
+import { story } from "../story.ts";
 import { pass, within } from "../wait.ts";
 
 const FAILOVERS = 4;
@@ -66,7 +66,7 @@ async function failOver(site: Site, leader: Machine): Promise<void> {
   }
 }
 
-mainStory("a sender who gives up is told what the book has, through late copies and failovers", async () => {
+story("a sender who gives up is told what the book has, through late copies and failovers", async () => {
   const site = await Site.open();
   await site.signUp("dora");
   const doras = await Promise.all(site.three.map(({ url }) => signIn(url, "dora")));

@@ -18,6 +18,7 @@ import {
 import { WRITE_SETTLED_ROWS } from "./apply/follow-ups.ts";
 import type { RejectedOutcome } from "./base/rejected.ts";
 import { type GameId, type LogIndex, type MinorUnits, trusted, type UserId } from "./base/units.ts";
+import { SINCE } from "./base/versions.ts";
 import { betView } from "./bets/bet-view.ts";
 import type { PlaceBet } from "./bets/numbered-bet.ts";
 import { AcceptedBet, type BetAccepted } from "./bets/place-bet.ts";
@@ -193,7 +194,11 @@ function plainBookOf(state: KernelState): PlainBook {
     },
     game(id) {
       const game = state.games.get(id);
-      return game && plainGameView(state, game);
+      const view = game && plainGameView(state, game);
+      // Without the features, only staff can stop a market.
+      return view?.status === "suspended" && state.version >= SINCE.stops
+        ? { ...view, stopCause: "staff" }
+        : view;
     },
     bets: () => Array.from({ length: state.bets.count }, (_, place) => betView(state, place + 1)),
     counters: () => ({ ...state.counters }),

@@ -144,7 +144,7 @@ test("the kernel alone and the whole book give the same answers and events", asy
         });
       },
     ),
-    { seed: 7, numRuns: budget(30, 400) },
+    { seed: 7, endOnFailure: true, numRuns: budget(30, 400) },
   );
   expect([...seen]).toEqual(
     expect.arrayContaining([

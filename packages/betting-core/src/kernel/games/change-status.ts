@@ -115,7 +115,7 @@ export function changeStatus(state: KernelState, command: StatusCommand, by: num
 
 /** @returns whether anything changed */
 function moveTo(state: KernelState, game: GameRecord, to: LiveStatus, by: number, reason?: string): boolean {
-  if (to !== "open") return stopGame(state, game, to, by, reason);
+  if (to !== "open") return stopGame(state, game, to, by, reason, "staff");
   if (game.status === "open") return false;
   moveStatus(state, game, "open", STOP.none);
   return true;

@@ -74,7 +74,7 @@ it("after a lost response, the client retries every write of a node, and believe
   onTestFinished(() => void vi.unstubAllGlobals());
   const client = new QuorumbookClient({ url: "http://127.0.0.1:1", key: `qbk_${"k".repeat(43)}` });
   const write = ({ name }: Write) =>
-    client.write(name as never, { params: { id: 1, name: "one" }, body: {} } as never);
+    client.write(name as never, { params: { id: 1, name: "one", key: KEY }, body: {} } as never);
   const decisions = await Promise.all(WRITES.map(write));
   const decisionOf = (each: Write) => decisions[WRITES.indexOf(each)]!;
   expect(namesOf((each) => retried.has(decisionOf(each).key))).toEqual(

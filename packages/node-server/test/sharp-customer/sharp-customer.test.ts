@@ -49,7 +49,11 @@ it("each route by which a customer stakes is a move of the search", () => {
       ("secondPerson" in route && route.secondPerson === "noStaff") ||
       ("scopes" in route && route.scopes.includes("bets")),
   );
-  const withoutStake = ["POST /api/fixtures/:id/pick", "POST /api/fixtures/:id/joker"];
+  const withoutStake = [
+    "POST /api/fixtures/:id/pick",
+    "POST /api/fixtures/:id/joker",
+    "POST /api/requests/:key/give-up",
+  ];
   expect(staking.map(([name]) => name).toSorted()).toEqual(
     [...Object.keys(MOVES), ...withoutStake].toSorted(),
   );
@@ -77,6 +81,7 @@ it("no other route of a customer gives them more than they have paid in", async 
   expect(refused).toEqual({
     "POST /api/allowance": "not_found",
     "POST /api/room/refill": "not_found",
+    "POST /api/requests/:key/give-up": "invalid_request",
     "POST /api/games/:id/reveal": "unknown_seed",
     "POST /api/fixtures/:id/joker": "fixture_not_found",
     "POST /api/fixtures/:id/pick": "fixture_not_found",

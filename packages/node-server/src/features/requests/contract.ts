@@ -39,7 +39,7 @@ export const REQUEST_ROUTES = {
       "If the write has not arrived, the book closes its key for a day, and answers `rejected` with the code " +
       "`given_up`. A late copy then gets that code too. A write that has arrived is only reported, so ask again " +
       "while it is `waiting` or `filed`. The answer is `unknown`, and the key stays open, if the key may have expired, " +
-      "if the book was restored since, or if the route ignores its key. It needs version 10 of the book.",
+      "if the book was restored since, or if the route ignores its key.",
     params: closed({ key: Type.String({ ...KEY, minLength: 1 }) }),
     body: closed({
       request: Type.String({

@@ -33,8 +33,19 @@ test("each user's coins add up through kills of the site and of leaders, a new k
     }
   };
 
+  const bettor = backEnd().forUser("bettor");
+  const stakes = { userId: "bettor", kind: "deposit", amount: 100_000, reference: "stakes" } as const;
+  await backEnd().write("POST /api/admin/payments", { body: stakes });
+  let bets = 0;
+
   for (const killsLeader of [false, true, false, true]) {
     const moving = new AbortController();
+    const betting = (async () => {
+      for (; !moving.signal.aborted; bets++) {
+        const bet = { gameId: 1, outcome: `opt${1 + (bets % 2)}`, stake: 2, odds: 2, accept: "any" } as const;
+        expect(await bettor.placeBet(bet)).toMatchObject({ type: "accepted" });
+      }
+    })();
     const traffic = USERS.map(async (user) => {
       for (let turn = 0; !moving.signal.aborted; turn++)
         await move(user, turn % 2 === 0 ? "deposit" : "withdrawal");
@@ -45,11 +56,13 @@ test("each user's coins add up through kills of the site and of leaders, a new k
     if (killsLeader) await system.cluster("kill", "leader");
     await site.stop("SIGKILL");
     moving.abort();
-    await Promise.all(traffic);
+    await Promise.all([...traffic, betting]);
     if (killsLeader) await system.cluster("restart", leader!.nodeId);
     site = await startSite();
   }
   await expectAllCoins();
+  const { balanceCents: left } = await new RemoteBookmaker(backEnd()).account("bettor");
+  assertNo("lost or doubled write", () => expect(left).toBe(stakes.amount - 2 * bets));
 
   const ann = backEnd().forUser("1");
   const oldToken = (await backEnd().write("POST /api/site/tokens", { body: { userId: "1" } })) as {
@@ -89,8 +102,12 @@ test("each user's coins add up through kills of the site and of leaders, a new k
   await site.stop();
   await system.stop();
   rmSync(system.dataDir, { recursive: true });
-  await system.command(["restore", file, "--no-start"]);
+  expect(await system.command(["restore", file, "--no-start"])).toContain("quorumbook site-key");
   await system.start();
+  // A backup file cannot know whether its key has been replaced since.
+  const byOldKey = await backEnd().commands.call("GET /api/admin/restore", { query: {} });
+  expect(byOldKey).toMatchObject({ problem: { status: 401 } });
+  key = (await system.command(["site-key"])).trim();
   const again = { userId: "1", kind: "withdrawal", amount: 1_000, reference: "the same coins" } as const;
   expect(await backEnd().write("POST /api/admin/payments", { body: again })).toMatchObject({
     problem: { code: "payouts_held" },

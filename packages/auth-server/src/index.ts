@@ -33,6 +33,7 @@ export {
   checkAccounts,
   createAdmin,
   endFeedKeys,
+  endSiteKey,
   openFeedsAccount,
   findAuditRows,
   hasUsers,

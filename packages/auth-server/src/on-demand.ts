@@ -4,6 +4,7 @@ export const createAdmin = onDemand(async () => (await import("./create-admin.ts
 export const replaceKeysNow = onDemand(async () => (await import("./rotate-keys.ts")).replaceKeysNow);
 export const rotateKeys = onDemand(async () => (await import("./rotate-keys.ts")).rotateKeys);
 export const makeKey = onDemand(async () => (await import("./server-commands.ts")).makeKey);
+export const endSiteKey = onDemand(async () => (await import("./site-book/site-key.ts")).endSiteKey);
 export const makeSiteKey = onDemand(async () => (await import("./site-book/site-key.ts")).makeSiteKey);
 export const invitationsUsedBy = onDemand(
   async () => (await import("./server-commands.ts")).invitationsUsedBy,

@@ -28,24 +28,43 @@ export async function makeSiteKey(
     const earlier = await database.queries
       .selectFrom("program_keys as k")
       .innerJoin("users", "users.id", "k.user_id")
-      .select(["k.id", "k.ended_at", "users.username"])
+      .select("users.username")
       .where("k.scope", "=", SITE_SCOPE)
       .orderBy("k.id", "desc")
       .execute();
     if (mode === (earlier.length === 0 ? "replace" : "first")) return undefined;
     const user = await accountOf(database, earlier[0]?.username);
-    const keys = sqlKeyRepository(database);
-    const by = { actor: undefined, at: wallClock() };
-    for (const { id, ended_at } of earlier) if (ended_at === null) await keys.end(id, by);
+    await endKeys(database);
     const key = generateKey();
-    await keys.create(
+    await sqlKeyRepository(database).create(
       { keyHash: hashKey(key), name: "The site", scope: SITE_SCOPE, user, expiresAt: NEVER },
-      by,
+      { actor: undefined, at: wallClock() },
     );
     return key;
   } finally {
     await database.close();
   }
+}
+
+/** Revokes the site's key, and makes no other. @returns whether there was one */
+export async function endSiteKey(store: Pick<AuthConfig, "dataDir" | "databaseUrl">): Promise<boolean> {
+  const database = await openDatabase(store);
+  try {
+    return await endKeys(database);
+  } finally {
+    await database.close();
+  }
+}
+
+async function endKeys(database: SqlDatabase): Promise<boolean> {
+  const valid = await database.queries
+    .selectFrom("program_keys")
+    .select("id")
+    .where("scope", "=", SITE_SCOPE)
+    .where("ended_at", "is", null)
+    .execute();
+  for (const { id } of valid) await sqlKeyRepository(database).end(id, { actor: undefined, at: wallClock() });
+  return valid.length > 0;
 }
 
 /** The key's rights come from its scope. So the account is no admin, and never counts as the second one. */

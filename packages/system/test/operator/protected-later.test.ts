@@ -3,6 +3,7 @@ import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Book, createBook, restoreBook, SYSTEM } from "@quorumbook/betting-core";
+import { siteUserOf, withKindDefaults } from "@quorumbook/betting-core/internal";
 import { readRestoreNote, regainingCommands, writeRestoreNote } from "@quorumbook/node-server/operations";
 import { describe, expect, it } from "vitest";
 import { ProtectedLater } from "../../src/operator/backup/protected-later.ts";
@@ -76,6 +77,35 @@ describe.each([9, 10])("a book of version %i that is restored to an earlier time
         expect(apply(restored, command, at + 1_000).status).toBe("accepted");
     return { old, restored, regained };
   }
+
+  if (version >= 10)
+    it("keeps the later blocks and erasures of a site's users", async () => {
+      const user = (userId: string, action: string, name?: string) => ({
+        type: "setSiteUser",
+        userId,
+        action,
+        ...(name && { name }),
+      });
+      const { old, restored } = await restoreOver(
+        ["ann", "ben", "cy"].map((id) => user(id, "signIn", `Fan ${id}`)),
+        [
+          user("ann", "block"),
+          user("ben", "erase"),
+          user("ben", "block"),
+          user("cy", "block"),
+          user("cy", "unblock"),
+          user("new", "block"),
+        ],
+        withKindDefaults({ site: { coins: "gems", stake: 100 } }),
+      );
+      for (const book of [old, restored])
+        expect(CUSTOMERS.map((id) => siteUserOf(book, id as never))).toEqual([
+          { name: "Fan ann", blocked: true },
+          { name: null, blocked: true },
+          { name: "Fan cy", blocked: false },
+          { name: null, blocked: true },
+        ]);
+    });
 
   it.each<[string, object[], (object | number)[]]>([
     [

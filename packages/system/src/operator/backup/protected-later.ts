@@ -1,5 +1,6 @@
-// A restore to a time regains what protected customers at the backup's end: breaks, lower limits, links and stricter terms.
-// As in `dropped.ts`, the later commands are only read. So this follows their effect on the few fields that it needs.
+// A restore to a time regains what protected customers at the backup's end: breaks, lower limits, links and stricter terms,
+// and a site's blocks. As in `dropped.ts`, the later commands are only read. So this follows their effect on the few fields
+// that it needs.
 import {
   type Book,
   type Command,
@@ -13,7 +14,7 @@ import {
   unixMillis,
   type UserId,
 } from "@quorumbook/betting-core";
-import { LONG_BREAK_MS, lowestLimits, termsAfter } from "@quorumbook/betting-core/internal";
+import { LONG_BREAK_MS, lowestLimits, siteUserOf, termsAfter } from "@quorumbook/betting-core/internal";
 import { decimalText } from "@quorumbook/server-kit";
 
 const DAY_MS = 86_400_000;
@@ -40,6 +41,7 @@ export class ProtectedLater {
   readonly #breaks = new Map<string, Break & { readonly since: number }>();
   readonly #limits = new Map<UserId, Choice>();
   readonly #terms = new Map<UserId, Timed<{ terms: CustomerTerms }>>();
+  readonly #blocks = new Map<UserId, Timed<{ isErased: boolean }>>();
   #links: Link[] = [];
   #end = 0;
 
@@ -71,6 +73,8 @@ export class ProtectedLater {
         return this.#part(command.userIds);
       case "setTerms":
         return this.#setTerms(command, at);
+      case "setSiteUser":
+        return this.#setSiteUser(command, at);
       default:
         return undefined;
     }
@@ -85,6 +89,7 @@ export class ProtectedLater {
       ...breaks.filter(({ isByStaff }) => isByStaff),
       ...this.#links.flatMap((link) => this.#ofLink(link)),
       ...[...this.#terms].flatMap(([userId, { terms, at }]) => this.#ofTerms(userId, terms, at)),
+      ...[...this.#blocks].flatMap(([userId, { isErased, at }]) => this.#ofBlock(userId, isErased, at)),
     ];
   }
 
@@ -149,6 +154,12 @@ export class ProtectedLater {
     const { shareBp, risk } = this.#book.rules();
     if (onlyStricter === true && loosensTerms(before, command, shareBp, risk !== undefined)) return;
     this.#terms.set(userId, { terms: termsAfter(before, command), at });
+  }
+
+  #setSiteUser({ userId, action }: CommandOf<"setSiteUser">, at: number): void {
+    if (action === "unblock") this.#blocks.delete(userId);
+    else if (action === "erase" || (action === "block" && !this.#blocks.has(userId)))
+      this.#blocks.set(userId, { isErased: action === "erase", at });
   }
 
   #endsOfBreaks(userId: UserId): number[] {
@@ -230,6 +241,17 @@ export class ProtectedLater {
       reason: REASON,
     } as const;
     return [regained("limits", userId, at, details.join(", "), command, true)];
+  }
+
+  /** The book refuses to erase a user who still had coins at the earlier time, so the block is a command of its own. */
+  #ofBlock(userId: UserId, isErased: boolean, at: number): Regained[] {
+    const { blocked = false, name = null } = siteUserOf(this.#book, userId) ?? {};
+    const again = (action: "block" | "erase", detail: string): Regained =>
+      regained("exclusion", userId, at, detail, { type: "setSiteUser", actor: SYSTEM, userId, action }, true);
+    return [
+      ...(blocked ? [] : [again("block", "blocked by the site")]),
+      ...(isErased && name !== null ? [again("erase", "erased by the site, if the account is empty")] : []),
+    ];
   }
 
   #money(units: number): string {

@@ -5,7 +5,13 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { writeDurably } from "@quorumbook/raft-store/platform";
 import { type Command, Option } from "commander";
-import { beginRollCall, hasUsers, readStoreConfig, restoreAccounts } from "@quorumbook/auth-server";
+import {
+  beginRollCall,
+  endSiteKey,
+  hasUsers,
+  readStoreConfig,
+  restoreAccounts,
+} from "@quorumbook/auth-server";
 import { type Origin, type Place, placeOf, receiptKeyOf } from "@quorumbook/node-server/operations";
 import { readTrial } from "@quorumbook/server-kit";
 import { askYesOrNo } from "../../lib/ask.ts";
@@ -280,6 +286,8 @@ export async function restoreWhole(
       acceptsGaps: acceptsGaps(source, options),
     });
     const summary = typeof accounts === "object" ? describeAccounts(accounts, state.book) : undefined;
+    const store = readStoreConfig({ ...env, QUORUMBOOK_AUTH_DATA: join(dataDir, "auth") });
+    const ofSiteKey = summary === undefined ? [] : await endOlderSiteKey(job, store);
     const isRestored = accounts !== "kept" && state.accounts === stored.accounts;
     const missing = isRestored ? state : withoutAccounts(state);
     const otherwise =
@@ -292,6 +300,7 @@ export async function restoreWhole(
         dataDir,
         clusterId,
         accounts: summary?.json ?? accounts,
+        ...(ofSiteKey.length > 0 && { isSiteKeyRevoked: true }),
         ...(offer.length > 0 && { wasDatabaseOlder: true }),
       },
       state: wordsOf(state),
@@ -302,6 +311,7 @@ export async function restoreWhole(
         NEWS_HELD,
         ...closedLines(state),
         ...afterRestoreLines(state),
+        ...ofSiteKey,
       ],
     };
   });
@@ -373,11 +383,29 @@ async function restoreOnlyAccounts(job: Job): Promise<void> {
         "the database has users, and was left unchanged. Restore into an empty one, or add --overwrite-accounts if it is older than the backup",
       );
     const { json, lines } = describeAccounts(restored);
+    const ofSiteKey = await endOlderSiteKey(job, store);
     output.answer(
-      { ...json, missing: textsOf(found) },
-      [...lines, ...shortfallLines(found), NEWS_HELD].join("\n"),
+      { ...json, missing: textsOf(found), ...(ofSiteKey.length > 0 && { isSiteKeyRevoked: true }) },
+      [...lines, ...shortfallLines(found), NEWS_HELD, ...ofSiteKey].join("\n"),
     );
   });
+}
+
+/**
+ * Accounts from a file or from an earlier time may have a site's key that has leaked and was replaced since. Whoever has it
+ * could end the restore's hold, and give themselves coins.
+ *
+ * @returns what to print
+ */
+async function endOlderSiteKey(
+  { source, options }: Job,
+  store: Parameters<typeof endSiteKey>[0],
+): Promise<string[]> {
+  const areNewest = isContinuous(source) && options.accountsTime === undefined;
+  if (areNewest || !(await endSiteKey(store))) return [];
+  return [
+    "the site's API key is revoked, because it may have been replaced since this backup. Give your site a new one from: quorumbook site-key",
+  ];
 }
 
 /** Whether to write a node although archive files are missing. Those of a continuous backup have been judged by then. */

@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { freePort } from "@quorumbook/test-support";
 import { expect, onTestFinished, test } from "vitest";
-import { launchChromium, PHONE } from "../../packages/web/test/browser/support/browser.ts";
+import { DESKTOP, launchChromium, PHONE, signIn } from "../../packages/web/test/browser/support/browser.ts";
 import { startOwnSite } from "../integration/support/own-site.ts";
 
 test("the tag shows live odds, takes a user's bets through a failover, and works only on the listed origins", async () => {
@@ -70,6 +70,23 @@ test("the tag shows live odds, takes a user's bets through a failover, and works
   expect(ann.seen.bytes).toBeGreaterThan(overlay.seen.bytes);
   expect(ann.seen.bytes).toBeLessThan(60_000);
   expect([guest, overlay, ann].flatMap(({ seen }) => [...seen.cookies, ...seen.errors])).toEqual([]);
+
+  await book.write("POST /api/site/tokens", { body: { userId: "twitch|1", name: "<b>Cy</b>" } });
+  const paid = { userId: "twitch|1", kind: "deposit", amount: 77, reference: "first" } as const;
+  await book.write("POST /api/admin/payments", { body: paid });
+  const admin = await system.createAdmin("keeper");
+  const desk = await browser.newPage({ ...DESKTOP, baseURL: system.origin });
+  await signIn(desk, admin.username, admin.password);
+  await desk.goto("/admin/customers");
+  await desk.getByRole("link", { name: "<b>Cy</b> (twitch|1)" }).click();
+  await desk.getByTestId("customer-story").getByText("77").first().waitFor();
+  await desk.getByRole("button", { name: "Block user" }).click();
+  await desk.getByRole("dialog").getByRole("button", { name: "Block user" }).click();
+  await desk.getByTestId("customer-access").getByText("Blocked").waitFor();
+  if (pictures) await desk.screenshot({ path: join(pictures, "site-user.png") });
+  expect(await book.write("POST /api/site/tokens", { body: { userId: "twitch|1" } })).toMatchObject({
+    problem: { code: "user_blocked" },
+  });
 
   const port = await freePort();
   const other = createServer((_request, response) =>

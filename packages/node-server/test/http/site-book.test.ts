@@ -147,15 +147,22 @@ it("a user sees neither the bets nor the id of another, and renewing a token log
 });
 
 it("a block ends a token, and erasing waits until the account is empty", async () => {
-  const { send, byKey, move, join } = await open();
+  const { node, send, byKey, move, join } = await open();
   const ann = await join("ann");
   await byKey("PUT /api/site/users/ann", { blocked: true });
   expectProblem(await send(ann, "GET /api/balance"), 403, "user_blocked");
   expectProblem(await send(SITE_KEY, "POST /api/site/tokens", { userId: "ann" }), 403, "user_blocked");
   expectProblem(await send(SITE_KEY, "DELETE /api/site/users/ann"), 409, "account_not_empty");
+  await join("twitch|1");
+  const blocked = await node.get("/api/admin/customers?state=blocked", ADMIN);
+  expect(blocked.body).toMatchObject({ items: [{ userId: "ann" }] });
+  expect((await byKey("GET /api/site/users?ids=twitch%7C1,nobody,1800000000000"))["items"]).toEqual([
+    { userId: "twitch|1", name: "Fan 8", blocked: false },
+  ]);
   await move("ann", "withdrawal", 1_000);
   await byKey("DELETE /api/site/users/ann");
   expect((await byKey("GET /api/site/users"))["items"]).toEqual([
+    { userId: "twitch|1", name: "Fan 8", blocked: false },
     { userId: "ann", name: null, blocked: true },
   ]);
 });
@@ -232,6 +239,20 @@ it("after a restore, the key ends only that restore's hold, and resumes the susp
     400,
     "invalid_request",
   );
+  // A user may have been blocked after a deposit that the backup lacks, and the hold must be able to end all the same.
+  await byKey("PUT /api/site/users/bob", { blocked: true });
+  for (const [kind, amount] of [
+    ["withdrawal", 30],
+    ["deposit", 50],
+  ])
+    await byKey("POST /api/admin/payments/report", {
+      userId: "bob",
+      kind,
+      amount,
+      reference: `lost-${kind}`,
+      status: "done",
+    });
+  expect(await byKey("GET /api/admin/users/bob")).toMatchObject({ balance: 20 });
   await byKey("POST /api/site/end-hold", { lacksUntil });
   expect((await bet(ann)).status).toBe(201);
 });

@@ -93,6 +93,10 @@ export function showSlip(place: HTMLElement, view: View, bettor: Bettor): () => 
       });
     }),
     computed(() => `${picked.value} ${stake.value}`).subscribe(() => (quote.value = null)),
+    picked.subscribe((key) => {
+      // "Bet placed" must not stand under the form for the next bet.
+      if (key !== undefined) said.value = "";
+    }),
     effect(() => {
       const [game, last] = [question.game.value, own.value.at(-1)];
       place.hidden = userId.value === null || !game;

@@ -13,18 +13,21 @@ interface Source {
 export class UserNames {
   readonly #source: Source;
   readonly #prefersShown: () => boolean;
+  readonly #isId: (id: string) => boolean;
   /** Null is a user without a name. */
   readonly #names = new Map<string, Signal<string | null | undefined>>();
   readonly #wanted = new Set<string>();
 
-  constructor(source: Source, prefersShown = () => true) {
+  /** @param isId says which ids the source may know */
+  constructor(source: Source, prefersShown = () => true, isId = (id: string) => /^\d{1,15}$/.test(id)) {
+    this.#isId = isId;
     this.#prefersShown = prefersShown;
     this.#source = source;
   }
 
   /** Undefined until the name has arrived; a component that asked is then drawn again. */
   of(userId: string): string | undefined {
-    if (!this.#names.has(userId) && /^\d{1,15}$/.test(userId)) {
+    if (!this.#names.has(userId) && this.#isId(userId)) {
       this.#names.set(userId, signal(undefined));
       this.#wanted.add(userId);
       queueMicrotask(() => void this.#readWanted());

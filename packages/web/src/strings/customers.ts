@@ -148,6 +148,9 @@ export const customers = {
   allowed: "Allowed",
   blocked: "Blocked",
   block: "Block user",
+  unblock: "Unblock user",
+  siteBlockHint:
+    "A blocked user cannot bet or move coins in, and leaves the leaderboard. Their open bets stand.",
   changeAccess: "Edit access",
   accessHint: "Blocking a user or changing their role signs them out everywhere.",
   onTheServer:

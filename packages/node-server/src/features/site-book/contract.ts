@@ -1,6 +1,6 @@
 // The routes that only a site's book has: see docs/guides/your-own-site.md.
 import { Type } from "typebox";
-import { Consistency, PageQuery, paging } from "../../contract/requests.ts";
+import { Consistency, paging } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, Count, Id, orNull, pageOf, Text, Time, UserId } from "../../contract/scalars.ts";
 import { UserParams } from "../customers/schemas.ts";
@@ -45,7 +45,16 @@ export const SITE_BOOK_ROUTES = {
   "GET /api/site/users": {
     ...backEnd,
     summary: "The users of your site, newest first",
-    query: PageQuery,
+    query: closed({
+      ids: Type.Optional(
+        Type.String({
+          pattern: "^[^,]{1,64}(?:,[^,]{1,64}){0,49}$",
+          description: "Lists only these users: up to 50 ids, with commas between them",
+        }),
+      ),
+      ...paging,
+      consistency: Consistency,
+    }),
     answer: pageOf(SiteUser),
   },
   "PUT /api/site/users/:id": {

@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
-import type { Standing } from "@quorumbook/betting-core";
-import { isSiteBook, siteUserOf, siteUsersPage } from "@quorumbook/betting-core/internal";
+import type { Standing, UserId } from "@quorumbook/betting-core";
+import { isSiteBook, isSiteUserId, siteUserOf, siteUsersPage } from "@quorumbook/betting-core/internal";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { wireTime } from "../../contract/wire-time.ts";
@@ -32,8 +32,15 @@ export function siteBookRoutes(app: App, services: SiteServices): void {
       siteBook();
       return signIn(services, call, body);
     },
-    "GET /api/site/users": ({ query }) =>
-      pageAnswer(siteUsersPage(siteBook(), pageQuery(query)), (user) => user),
+    "GET /api/site/users"({ query: { ids, ...query } }) {
+      const book = siteBook();
+      if (ids === undefined) return pageAnswer(siteUsersPage(book, pageQuery(query)), (user) => user);
+      const items = [...new Set(ids.split(","))].flatMap((userId) => {
+        const user = isSiteUserId(userId) ? siteUserOf(book, userId as UserId) : undefined;
+        return user === undefined ? [] : [{ userId, ...user }];
+      });
+      return { items, nextCursor: null };
+    },
     "PUT /api/site/users/:id": ({ params, body }, call) =>
       change(call, params.id, body.blocked ? "block" : "unblock"),
     "DELETE /api/site/users/:id": ({ params }, call) => change(call, params.id, "erase"),

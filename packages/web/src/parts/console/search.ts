@@ -7,6 +7,7 @@ import { consoleWords } from "../../strings/console.ts";
 import { strings } from "../../strings/staff.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
+import { mayLookUpAtSite, readSiteUsers, siteUserName } from "../customers/site-users.ts";
 import { customerPath, paymentsPath } from "../staff/links.tsx";
 import type { MenuItem } from "./menu-items.ts";
 
@@ -43,6 +44,7 @@ export function searchable(): string[] {
 export async function search(text: string, screens: readonly MenuItem[]): Promise<Answer<Hit[]>> {
   const answers = await Promise.all([
     ...(may("GET /api/admin/search") ? [findNumbered(text)] : []),
+    ...(mayLookUpAtSite(text) ? [findSiteUser(text)] : []),
     ...(mayReadUsers() ? findUsers(text) : []),
     ...(mayReadMatches() ? findMatches(text) : []),
   ]);
@@ -81,6 +83,15 @@ function findNumbered(q: string) {
     name: `${words.kinds[item.kind]}${item.id}`,
     note: `${item.about} · ${formatMoney(item.amount)} · ${formatTime(item.at)}`,
     ownerId: item.userId,
+    isExact: true,
+  }));
+}
+
+function findSiteUser(id: string) {
+  return hitsOf(readSiteUsers([id]), ({ userId, name, blocked }) => ({
+    path: customerPath(userId),
+    name: siteUserName(userId, name),
+    note: blocked ? words.blocked : "",
     isExact: true,
   }));
 }

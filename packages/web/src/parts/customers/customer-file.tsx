@@ -18,6 +18,8 @@ import { useThrottled } from "../controls/use-throttled.ts";
 import { CreditButton, ReverseCreditButton } from "./credit-button.tsx";
 import { CustomerAccess } from "./customer-access.tsx";
 import { HouseTerms, OwnLimits } from "./customer-terms.tsx";
+import { SiteAccess } from "./site-access.tsx";
+import { mayLookUpAtSite } from "./site-users.ts";
 import { Story } from "./story.tsx";
 import { TryPicks } from "./try-picks.tsx";
 import { ANY_REASON } from "../staff/summary.tsx";
@@ -72,7 +74,11 @@ export function CustomerFile({ userId, wanted }: { userId: string; wanted: strin
             <Statement onChange={reload} customer={customer} to={to} />
           </>
         )}
-        <CustomerAccess key={userId} userId={userId} revision={bookIndex} />
+        {mayLookUpAtSite(userId) ? (
+          <SiteAccess userId={userId} />
+        ) : (
+          <CustomerAccess key={userId} userId={userId} revision={bookIndex} />
+        )}
       </div>
     </>
   );

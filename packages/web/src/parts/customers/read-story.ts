@@ -11,6 +11,7 @@ import type {
 } from "@quorumbook/client";
 import { type ReadPage, readPages } from "../../api/read-pages.ts";
 import { commands } from "../../page/client.ts";
+import { isSiteUser } from "./site-users.ts";
 
 export type Note = RouteAnswer<"GET /api/auth/users/:id/notes">["items"][number];
 
@@ -72,6 +73,11 @@ export async function readStory(
             () => commands.call("GET /api/admin/users/:id/bets/refused", own),
             (refused, place) => ({ at: refused.at, key: `R${place}`, refused }),
           ),
+        ]
+      : []),
+    // Notes are kept with a login, which a site's user does not have.
+    ...(filter === "all" && !isSiteUser(userId)
+      ? [
           read(
             () => commands.call("GET /api/auth/users/:id/notes", { params: own.params }),
             (note) => ({ at: note.at, key: `N${note.id}`, note }),

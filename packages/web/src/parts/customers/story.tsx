@@ -18,6 +18,7 @@ import { BetLine } from "./customer-bets.tsx";
 import { MultipleLine } from "./customer-multiples.tsx";
 import { type Happening, ofBet, ofMultiple, ofPayment, readStory, type StoryFilter } from "./read-story.ts";
 import { type Owner, ReadOut, StoryLine } from "./story-line.tsx";
+import { isSiteUser } from "./site-users.ts";
 
 const FIRST_SHOWN = 20;
 const words = strings.customers;
@@ -47,7 +48,11 @@ export function Story({
     reload,
   } = useAnswer(() => readStory(userId, { filter, to }, most), [filter, to, most, revision]);
   return (
-    <Panel title={words.story} testId="customer-story" tools={<AddNote userId={userId} onDone={reload} />}>
+    <Panel
+      title={words.story}
+      testId="customer-story"
+      tools={!isSiteUser(userId) && <AddNote userId={userId} onDone={reload} />}
+    >
       <Segmented label={strings.columns.status} choices={FILTERS} value={filter} onChange={setFilter} />
       <div>
         {wanted !== undefined && <Wanted number={wanted} owner={owner} />}

@@ -7,12 +7,14 @@ import { may } from "../../page/may.ts";
 import { isRoom } from "../../page/site.ts";
 import { UserNames } from "../../stores/user-names.ts";
 import { strings } from "../../strings/staff.ts";
+import { mayLookUpAtSite, siteNames, siteUserName } from "../customers/site-users.ts";
 
 /** Outside a room, customers can change their shown name at any time, so staff go by the login name. */
 const names = new UserNames(commands, () => isRoom.peek());
 
 /** Ids begin with the same digits, so an account without a name is shown by its last ones. */
 export function userName(userId: string): string {
+  if (mayLookUpAtSite(userId)) return siteUserName(userId, siteNames.of(userId));
   const own = session.user.value;
   const name = may("GET /api/auth/users") ? names.of(userId) : own?.id === userId ? own.username : undefined;
   return (

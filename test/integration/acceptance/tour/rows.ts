@@ -18,11 +18,6 @@ export const ROUTES = [
 export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
   "GET /api/room": "system's integration/room.test.ts",
   "POST /api/room/refill": "system's integration/room.test.ts",
-  "POST /api/site/tokens": "node-server's http/site-book.test.ts",
-  "GET /api/site/users": "node-server's http/site-book.test.ts",
-  "PUT /api/site/users/{id}": "node-server's http/site-book.test.ts",
-  "DELETE /api/site/users/{id}": "node-server's http/site-book.test.ts",
-  "GET /api/site/leaderboard": "node-server's http/site-book.test.ts",
   "POST /api/site/end-hold": "the integration test site-book.test.ts",
   "POST /api/auth/room/join": "system's integration/room.test.ts",
   "POST /api/auth/room/return": "system's integration/room.test.ts",
@@ -59,8 +54,6 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
 /** Codes of game nodes that the tour does not meet, and where they are. */
 export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   not_verified: "node-server's http/money.test.ts",
-  user_blocked: "node-server's http/site-book.test.ts",
-  account_not_empty: "node-server's http/site-book.test.ts",
   too_many_waiting: "node-server's http/money.test.ts",
   too_many_payments: "node-server's http/money.test.ts",
   bets_open: "node-server's http/club.test.ts",

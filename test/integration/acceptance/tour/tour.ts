@@ -30,6 +30,7 @@ import {
   ROUTES,
   ROUTES_ELSEWHERE,
 } from "./rows.ts";
+import { tourSite } from "./site-tour.ts";
 import { tourSocket } from "./socket-tour.ts";
 import type { Stop } from "./stop.ts";
 
@@ -106,6 +107,18 @@ export function tourSuite(world: () => World): void {
         adminToken: own.admin.token,
         logBook,
       });
+    });
+
+    it("of a site's book is as described", { timeout: 90_000 }, async () => {
+      const rules = JSON.stringify({ site: { coins: "gems", stake: 100 } });
+      const settings = {
+        QUORUMBOOK_RULES: rules,
+        QUORUMBOOK_REGISTRATION: "closed",
+        QUORUMBOOK_NO_BACKUP: "1",
+      };
+      const system = await startVariant({ ...WITH_ADMIN, ...settings, QUORUMBOOK_NODES: "1" });
+      const key = (await system.command(["site-key"])).trim();
+      await tourSite(new Http(system.port, key, logBook));
     });
 
     it("has no row that the tour missed", async () => {

@@ -32,7 +32,7 @@ Usage: npm run trial -- world [OPTIONS]
   --trace FILE     write every message into this file
   --list           list the invariants, faults, actions, rare states, bugs to plant and scenarios
 
-It exits with 0 if all have passed, or with --score if all bugs were found. See docs/contributing/testing.md.`;
+It exits with 0 if all have passed, or with --score if all bugs were found. See test/world/README.md.`;
 
 type Options = ReadonlyMap<string, string>;
 

@@ -7,7 +7,7 @@ import { consoleWords } from "../../strings/console.ts";
 import { strings } from "../../strings/staff.ts";
 import { formatMoney } from "../../text/money.ts";
 import { formatTime } from "../../text/time.ts";
-import { mayLookUpAtSite, readSiteUsers, siteUserName } from "../customers/site-users.ts";
+import { mayLookUpAtSite, readSiteUsers, siteUserName } from "../staff/site-users.ts";
 import { customerPath, paymentsPath } from "../staff/links.tsx";
 import type { MenuItem } from "./menu-items.ts";
 

@@ -19,7 +19,7 @@ import { CreditButton, ReverseCreditButton } from "./credit-button.tsx";
 import { CustomerAccess } from "./customer-access.tsx";
 import { HouseTerms, OwnLimits } from "./customer-terms.tsx";
 import { SiteAccess } from "./site-access.tsx";
-import { mayLookUpAtSite } from "./site-users.ts";
+import { mayLookUpAtSite } from "../staff/site-users.ts";
 import { Story } from "./story.tsx";
 import { TryPicks } from "./try-picks.tsx";
 import { ANY_REASON } from "../staff/summary.tsx";

@@ -11,7 +11,7 @@ import type {
 } from "@quorumbook/client";
 import { type ReadPage, readPages } from "../../api/read-pages.ts";
 import { commands } from "../../page/client.ts";
-import { isSiteUser } from "./site-users.ts";
+import { isSiteUser } from "../staff/site-users.ts";
 
 export type Note = RouteAnswer<"GET /api/auth/users/:id/notes">["items"][number];
 

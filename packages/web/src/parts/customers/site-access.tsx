@@ -4,7 +4,7 @@ import { Facts } from "../controls/facts.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
-import { readSiteUsers } from "./site-users.ts";
+import { readSiteUsers } from "../staff/site-users.ts";
 
 const ROUTE = "PUT /api/site/users/:id";
 const words = strings.customers;

@@ -18,7 +18,7 @@ import { BetLine } from "./customer-bets.tsx";
 import { MultipleLine } from "./customer-multiples.tsx";
 import { type Happening, ofBet, ofMultiple, ofPayment, readStory, type StoryFilter } from "./read-story.ts";
 import { type Owner, ReadOut, StoryLine } from "./story-line.tsx";
-import { isSiteUser } from "./site-users.ts";
+import { isSiteUser } from "../staff/site-users.ts";
 
 const FIRST_SHOWN = 20;
 const words = strings.customers;

@@ -7,7 +7,7 @@ import { may } from "../../page/may.ts";
 import { isRoom } from "../../page/site.ts";
 import { UserNames } from "../../stores/user-names.ts";
 import { strings } from "../../strings/staff.ts";
-import { mayLookUpAtSite, siteNames, siteUserName } from "../customers/site-users.ts";
+import { mayLookUpAtSite, siteNames, siteUserName } from "./site-users.ts";
 
 /** Outside a room, customers can change their shown name at any time, so staff go by the login name. */
 const names = new UserNames(commands, () => isRoom.peek());

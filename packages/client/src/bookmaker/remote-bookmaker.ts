@@ -31,7 +31,7 @@ import { answerNamed, gameIdOf, newGameOf, payoutsOf, questionOf, ticketOf } fro
 import { refusal, valueOf, written } from "./refusal.ts";
 
 /** A client that has signed in. What a released method takes may not grow, so it leaves out the later methods. */
-type Login = Omit<QuorumbookClient, "write" | "changes" | "forUser" | "hasKey">;
+type Login = Omit<QuorumbookClient, "write" | "changes" | "forUser" | "hasKey" | "giveUp">;
 
 /** Each login may reach another node, and must still see what the other logins have just done. */
 const FRESH = { consistency: "linearizable" } as const;

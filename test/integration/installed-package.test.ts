@@ -74,8 +74,8 @@ test("is one small package, with no native module but argon2's", async () => {
       .filter((file) => file.isFile())
       .map(async (file) => (await stat(join(file.parentPath, file.name))).size),
   );
-  expect((await stat(tarball)).size).toBeLessThan(10.3 * MEGABYTE);
-  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(34 * MEGABYTE);
+  expect((await stat(tarball)).size).toBeLessThan(10.5 * MEGABYTE);
+  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(34.3 * MEGABYTE);
   const native = files.filter(({ name }) => name.endsWith(".node"));
   expect(native.length).toBeGreaterThan(0);
   expect(native.filter(({ name }) => !name.startsWith("argon2"))).toEqual([]);

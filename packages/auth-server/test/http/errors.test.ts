@@ -188,7 +188,7 @@ describe("the OpenAPI document", () => {
       "get /api/auth/users/{id}/destination-at 200 400 401 403 404 429",
       "get /api/auth/users/{id}/notes 200 400 401 403 404",
       "get /api/auth/users/{id}/person 200 400 401 403 404",
-      "patch /api/auth/users/{id} 200 400 401 403 404",
+      "patch /api/auth/users/{id} 200 400 401 403 404 409",
       "post /api/auth/competitions 200 400 401 403 503",
       "post /api/auth/competitions/preview 200 400 401 403 429 503",
       "post /api/auth/email/confirm 204 400 403",
@@ -225,7 +225,7 @@ describe("the OpenAPI document", () => {
       "put /api/auth/news/push 200 400 401 429",
       "put /api/auth/password 204 400 401 403 429 503",
       "put /api/auth/room/code 200 400 401 403 404",
-      "put /api/auth/site 200 400 401 403",
+      "put /api/auth/site 200 400 401 403 409",
       "put /api/auth/users/{id}/reference 200 400 401 403 404 503",
     ]);
   });

@@ -89,8 +89,9 @@ it("where actions need two admins, one alone may change only what gives no new p
   for (const [role, disabled, change, outcome] of [
     ["bettor", false, { role: "support" }, "200 role_changed"],
     ["trader", true, { disabled: false }, "403 refused"],
-    ["admin", true, { disabled: true }, "200 disabled_changed"],
-    ["admin", false, { role: "admin" }, "200 role_changed"],
+    // These change nothing, so the audit log gets no entry.
+    ["admin", true, { disabled: true }, "200"],
+    ["admin", false, { role: "admin" }, "200"],
   ] as const) {
     await services.accounts.users.update(ann.id, { role, disabled }, { actor: undefined, at: START });
     expect(await deed(boss, "PATCH", `users/${ann.id}`, change), role).toBe(outcome);

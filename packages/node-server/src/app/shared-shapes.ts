@@ -19,6 +19,8 @@ export const SHARED_SHAPES = {
   DescriptionPart: "GetGameDetailsAnswer.description",
   LatestStake: "GetGameDetailsAnswer.latest",
   MonthBalances: "GetAdminMonthAnswer.close.opening",
+  SiteRules: "Rules.site",
+  SiteStanding: "GetSiteLeaderboardAnswer.items",
 
   Tie: "Fixture.tie",
   Guess: "Fixture.guess",

@@ -155,11 +155,17 @@ test("a ref names one question, and a competition has its questions, its matches
 });
 
 /** Several ids bet and cash out on one question, with stakes so small that rounding matters. */
-function playTogether(seed: number, odds: object, winner: string): Desk {
+function playTogether(seed: number, odds: object, winner: string | undefined, isQuestion = true): Desk {
   const random = new Random(seed);
   const users = ["a", "b", "c"];
   const desk = siteDesk(...users);
-  desk.accept("createGame", { ...QUESTION, ref: "q", competition: "Cup", pricing: odds });
+  desk.accept("createGame", {
+    ...QUESTION,
+    ref: "q",
+    competition: "Cup",
+    pricing: odds,
+    ...(isQuestion && { isQuestion }),
+  });
   for (let step = 0; step < 40; step++) {
     const actor = random.pick(users);
     const [open] = desk.book.bets({ userId: userId(actor), status: "open" }).items;
@@ -167,7 +173,8 @@ function playTogether(seed: number, odds: object, winner: string): Desk {
       desk.answer("cashOut", { actor, betId: open.id, price: 1, accept: "any" });
     else bet(desk, actor, 1, 1 + random.below(2), random.pick([1, 2, 3, 7, 100]));
   }
-  settle(desk, 1, winner);
+  if (winner === undefined) desk.accept("voidGame", { gameId: 1 });
+  else settle(desk, 1, winner);
   return desk;
 }
 
@@ -176,17 +183,18 @@ test.each([
   ["a pool", { strategy: "tote", virtualStake: 1e9, margin: 0, tick: 1 }],
 ])("several ids together find no free coins in %s", (_name, odds) => {
   for (let seed = 1; seed <= 8; seed++) {
-    const gains = ["opt1", "opt2"].map((winner) => {
+    const [ifVoided, ...gains] = [undefined, "opt1", "opt2"].map((winner) => {
       const desk = playTogether(seed, odds, winner);
       return balanceOf(desk, "a") + balanceOf(desk, "b") + balanceOf(desk, "c") - 3_000;
     });
     expect(Math.min(...gains), `seed ${seed}`).toBeLessThanOrEqual(0);
+    expect(ifVoided, `seed ${seed}`).toBe(0);
   }
 });
 
 // The golden log of version 10 is not a site's book, which must be one from its first entry.
 test("the bytes and the digest of a site's book stay as they are", async () => {
-  const desk = playTogether(1, {}, "opt1");
+  const desk = playTogether(1, {}, "opt1", false);
   desk.accept("setSiteUser", { userId: "b", action: "block" });
   const copy: Book = await restored(desk);
   checkBook(copy);

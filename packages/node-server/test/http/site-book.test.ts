@@ -256,3 +256,21 @@ it("after a restore, the key ends only that restore's hold, and resumes the susp
   await byKey("POST /api/site/end-hold", { lacksUntil });
   expect((await bet(ann)).status).toBe(201);
 });
+
+it("a void undoes a cash-out, so two ids gain nothing by moving the odds", async () => {
+  const { byKey, send, join, bet } = await open();
+  await byKey("POST /api/games", { ...QUESTION, odds: "moving" });
+  const [first, second] = [await join("first"), await join("second")];
+  await bet(first);
+  for (let count = 0; count < 8; count++) await bet(second);
+  expect((await send(first, "POST /api/bets/1/cash-out", { price: 1, accept: "any" })).status).toBeLessThan(
+    300,
+  );
+  const balances = async () =>
+    Promise.all(
+      [first, second].map(async (token) => (await send(token, "GET /api/balance")).body["balance"]),
+    );
+  expect((await balances())[0]).toBeGreaterThan(1_000);
+  await byKey("POST /api/games/1/void", {});
+  expect(await balances()).toEqual([1_000, 1_000]);
+});

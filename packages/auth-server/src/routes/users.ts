@@ -54,13 +54,16 @@ export function usersRoutes(app: App, services: Services): void {
         throw invalidField("/role", "is needed, unless disabled is given");
       if (id !== undefined) await refuseAlone(services, request, id, change);
       const before = id && (await users.findCredentialsById(id));
-      if (before && seen) refuseChanged(seen, { role: before.role, disabled: before.disabled }, change);
+      const compare = ({ role, disabled }: User): void =>
+        refuseChanged(seen ?? {}, { role, disabled }, change);
+      // A guest's return is prepared before the transaction, which compares once more.
+      if (before) compare(before);
       const by = { actor, at: clock(), origin: originOf(request) };
       const returning =
         id && services.room && request.body.disabled === false && (await users.findCredentialsById(id));
       for (const replaced of returning ? await prepareReturn(services, returning, by) : [])
         logAudit(request, { action: "disabled_changed", userId: replaced.id, actor, disabled: true });
-      const changed = id && (await users.update(id, change, by));
+      const changed = id && (await users.update(id, change, by, compare));
       if (changed === undefined || changed === "not_found") {
         throw new ProblemError({ code: "not_found", detail: "There is no such user." });
       }

@@ -144,12 +144,13 @@ export function sqlUserRepository(database: SqlDatabase, beforeSignUp?: () => Pr
         return true;
       }),
 
-    update: (id, change, by) =>
+    update: (id, change, by, check) =>
       transaction(async (trx) => {
         const admins = await lockedAdmins(trx);
         const row = await trx.selectFrom("users").selectAll().where("id", "=", Number(id)).executeTakeFirst();
         if (row === undefined || row.password_hash === ERASED) return "not_found";
         const user = toUser(row);
+        check?.(user);
         const next: User = { ...user, ...change };
         const others = admins.filter((admin) => isActiveAdmin(admin) && admin.id !== id);
         if (isActiveAdmin(user) && !isActiveAdmin(next) && !(await hasPerson(trx, others)))

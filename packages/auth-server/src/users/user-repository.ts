@@ -71,8 +71,15 @@ export interface UserRepository {
   /**
    * Changes an account and keeps a record of it. Disabling, and any change of role, revokes the user's refresh
    * tokens: the next token must be asked for with the password.
+   *
+   * @param check sees the account in the same transaction, and may throw to prevent the change
    */
-  update(id: UserId, change: UserChange, by: Attribution): Promise<User | "not_found" | "last_admin">;
+  update(
+    id: UserId,
+    change: UserChange,
+    by: Attribution,
+    check?: (before: User) => void,
+  ): Promise<User | "not_found" | "last_admin">;
   /** Deletes a disabled user's name, credentials, logins and addresses. Afterwards `update` does not find the user. */
   erase(id: UserId, by: Attribution): Promise<"erased" | "not_found" | "not_disabled">;
   /** The first ids of disabled and erased users, in ascending order. */

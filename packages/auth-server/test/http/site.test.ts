@@ -21,6 +21,19 @@ async function owned(webRoot?: string) {
   return { server, headers, id, put };
 }
 
+it("of two saves of a user's role that cross, one is refused", async () => {
+  const { server, headers } = await owned();
+  const url = `/api/auth/users/${(await server.join("ann")).id}`;
+  const { role: seen } = (await server.app.inject({ url: "/api/auth/users?username=ann", headers })).json()
+    .items[0];
+  const saves = await Promise.all(
+    ["support", "trader"].map((role) =>
+      server.app.inject({ method: "PATCH", url, headers, payload: { role, ifUnchanged: { role: seen } } }),
+    ),
+  );
+  expect(saves.map(({ statusCode }) => statusCode)).toEqual([200, 409]);
+});
+
 describe("the site", () => {
   it("refuses a field that has changed since its author saw it, and logs only what changes", async () => {
     const { server, headers, put } = await owned();

@@ -99,10 +99,7 @@ it("forgets only with a second admin, and no recent records", async () => {
   const second = new QuorumbookClient({ url: system.origin });
   await second.login(username, password);
   const words = "archive forget --before 2999-01-01 --reason Typo --yes".split(" ");
-  const approval = /--approval (\S+)/.exec(String((await runProgram(words, env)).error))?.[1] ?? "";
-  const asSecond = { ...env, QUORUMBOOK_TOKEN: (await second.session.token()) ?? "" };
-  const { error } = await runProgram([...words, "--approval", approval], asSecond);
-  expect(String(error)).toContain("at least 365 days ago");
+  expect(String((await runProgram(words, env)).error)).toContain("at least 365 days ago");
 
   const asked = await admin.commands.forgetArchive("2020-01-01T00:00:00Z", "Old");
   assertNo("wrongly granted access", () => expect(asked.ok).toBe(false));

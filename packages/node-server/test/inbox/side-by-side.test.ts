@@ -134,6 +134,18 @@ describe("a request that the book would refuse", () => {
     ["POST", "/api/games/1/resettle", { winner: "opt1", reason }, "wrong_status"],
     ["POST", "/api/games/9/void", { reason }, "game_not_found"],
     ["PUT", "/api/admin/rules", { timeZone: "Nowhere", reason }, "invalid_request"],
+    ["PUT", "/api/games/1/prices", { odds: [9, 9, 9], ifPriceVersion: 7 }, "prices_changed"],
+    [
+      "POST",
+      "/api/games",
+      { question: "Rain?", outcomes: ["Yes", "No"], pricing: { odds: [1.9, 1.9], margin: 99_000_000_000 } },
+      "house_underfunded",
+    ],
+    ["POST", "/api/games/1/draw", {}, "not_play_money"],
+    ["POST", "/api/admin/seasons", { season: 2, voidOpen: true }, "not_play_money"],
+    ["POST", "/api/admin/archive/forget", { before: "2099-01-01T00:00:00Z", reason }, "invalid_request"],
+    ["POST", "/api/admin/users/cy/unlink", { reason }, "invalid_request"],
+    ["POST", "/api/teams/1/part", { name: "Nobody", reason }, "invalid_request"],
   ])("%s %s is not filed, and changes nothing", async (method, path, body, code) => {
     const { day, waiting, send, both, deposit, book } = await start();
     await deposit(1_000);

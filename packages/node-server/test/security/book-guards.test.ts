@@ -5,6 +5,7 @@ import { judgeGuards } from "../../src/features/guards/judge-guards.ts";
 import { type GuardSettings, NodeGuards } from "../../src/features/guards/node-guards.ts";
 import { GUARDS_PATH } from "../../src/outage/brake-file.ts";
 import { type Call, expectProblem, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
+import { withoutChecks } from "../support/without-checks.ts";
 
 const reason = "A test";
 const ANN = { as: "admin" };
@@ -109,6 +110,8 @@ it("a command on the server weakens a guard alone, but not below the node's sett
   expect(await guards()).toEqual(STRICT);
   const report = vi.spyOn(services, "reportToAccounts");
   expect((await here({ secondPerson: ["settle"] })).body).toEqual({ ...STRICT, secondPerson: ["settle"] });
+  expectProblem(await put({ secondPerson: [] }), 400, "invalid_request");
+  withoutChecks();
   const headers = { "book-approval": String((await put({ secondPerson: [] })).body["approval"]) };
   expectProblem(
     await put({ secondPerson: [] }, { as: "bob", role: "admin", headers }),

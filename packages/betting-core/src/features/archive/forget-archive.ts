@@ -35,10 +35,12 @@ export const forgetArchive: Declaration<ForgetArchive, Changed> = {
   houseCause: null,
   subjects: "book",
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, before, reason } = command;
     const { archive, order } = state;
     if (before > state.at - AGE_MS_MIN) return invalid("before", "must be at least 365 days ago");
+    if (trialAt !== undefined) return 0;
     // A game in memory needs the files of its kept bets once it is archived itself, so those segments must stay.
     let oldestKept = Number.POSITIVE_INFINITY;
     for (const game of archive.kept.games()) oldestKept = Math.min(oldestKept, order.firstOf(game));

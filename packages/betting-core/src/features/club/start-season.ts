@@ -35,13 +35,15 @@ export const startSeason: Declaration<StartSeason, Changed> = {
   houseCause: "welcome",
   subjects: "book",
 
-  decide(state, { type, actor, season, clearPicks }) {
+  hasTrial: true,
+  decide(state, { type, actor, season, clearPicks }, trialAt) {
     const { seasons, accounts } = state;
     const next = Math.max(1, seasons.count) + 1;
     if (season < next && season > 1) return 0;
     const refusal = seasonRefusal(state, season);
     if (refusal !== undefined) return refusal;
     if (isBusy(state) || !gamesWithOpenBets(state).next().done) return { code: "bets_open" };
+    if (trialAt !== undefined) return 0;
     beginFirstSeason(state);
     const keeps = clearPicks !== true && keepsPicks(state);
     const dropped = dropUnplayed(state);

@@ -77,13 +77,15 @@ export const changeFixture: Declaration<ChangeFixture, FixtureAnswer> = {
   ifArchived: "own",
   subjects: ({ fixtureId }) => [{ fixtureId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { fixtureId, to, byFeed, afterRestore } = command;
     const fixture = state.fixtures.get(fixtureId);
     if (fixture === undefined) return { code: "fixture_not_found", fixtureId };
     const isResume = to === "open" && byFeed !== true && afterRestore !== true;
     const refusal = takenOver(fixture, command) ?? (isResume ? emergencyRefusal(state, command) : undefined);
     if (refusal !== undefined) return refusal;
+    if (trialAt !== undefined) return 0;
     const hasStops = state.version >= SINCE.stops;
     if (!hasStops && byFeed === true && !isFeedsToChange(state, fixture, command)) return 0;
     const keeps = to === "open" && command.keepPrices === true && !needsLiveScore(fixture, state.at);

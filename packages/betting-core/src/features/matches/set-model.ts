@@ -48,14 +48,16 @@ export const setModel: Declaration<SetModel, FixtureAnswer> = {
   // The match is not named either, so it still takes this command while it is frozen.
   subjects: "book",
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { type, actor, fixtureId } = command;
     const fixture = state.fixtures.get(fixtureId);
     if (fixture === undefined) return { code: "fixture_not_found", fixtureId };
     const refusal = takenOver(fixture, command) ?? (isOver(fixture) ? wrongStatus(fixture) : undefined);
-    const plan = refusal ?? new FixturePlanner(state, state.at).planModel(fixture, command);
+    const plan = refusal ?? new FixturePlanner(state, trialAt ?? state.at).planModel(fixture, command);
     if ("code" in plan) return plan;
     if (plan.result === "same") return 0;
+    if (trialAt !== undefined) return 0;
     const before = { ...modelFacts(fixture.model), house: state.counters.house };
     applyPlan(state, plan, actor);
     if (command.byKey === true && plan.fixture.model !== fixture.model)

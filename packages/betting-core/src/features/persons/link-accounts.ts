@@ -106,7 +106,8 @@ export const partAccounts: Declaration<PartAccounts, Changed> = {
   houseCause: null,
   subjects: ({ userIds }) => userIds.map((userId) => ({ kind: "account", userId })),
 
-  decide(state, { type, actor, userIds, reason }) {
+  hasTrial: true,
+  decide(state, { type, actor, userIds, reason }, trialAt) {
     const { accounts, persons } = state;
     const leaving = userIds.map((id) => accounts.find(id));
     const [first = 0] = leaving;
@@ -116,6 +117,7 @@ export const partAccounts: Declaration<PartAccounts, Changed> = {
     const staying = all.filter((account) => !leaving.includes(account));
     if (staying.length === 0)
       return invalid("userIds", "must leave at least one other account of the person");
+    if (trialAt !== undefined) return 0;
     persons.form(leaving, staying);
     persons.form(staying, leaving);
     const names = (rows: readonly number[]): string => rows.map((row) => accounts.nameOf(row)).join(", ");

@@ -75,13 +75,15 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
   ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { gameId } = command;
     const game = state.games.get(gameId);
     if (game === undefined) return { code: "game_not_found", gameId };
     const fixture = state.fixtures.of(game);
     const refusal = takenOver(fixture, command) ?? refusalOf(state, game, command);
     if (refusal !== undefined) return refusal;
+    if (trialAt !== undefined) return 0;
     catchUp(state, fixture);
     const changed = applyPrices(state, command);
     // The same odds may come from a file that was read again, unless their sender says that they still hold.

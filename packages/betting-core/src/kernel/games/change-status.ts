@@ -77,6 +77,14 @@ export const resumeGame: KernelDeclaration<ResumeGame, GameChanged> = {
   type: "resumeGame",
   ...SHARED,
   body: fieldsOf({ ...FIELDS, keepPrices: added(3, flag), afterRestore: added(SINCE.stops, flag) }),
+  hasTrial: true,
+  decide(state, command, trialAt) {
+    if (trialAt === undefined) return SHARED.decide(state, command);
+    // A feature's hook checks and changes in one step, so a trial knows only the status.
+    const game = state.games.get(command.gameId);
+    if (game === undefined) return { code: "game_not_found", gameId: command.gameId };
+    return game.status === "open" || game.status === "suspended" ? 0 : wrongStatus(game);
+  },
 };
 export const closeGame: KernelDeclaration<CloseGame, GameChanged> = {
   type: "closeGame",

@@ -82,12 +82,14 @@ export const createGame: KernelDeclaration<CreateGame, { readonly gameId: GameId
   houseCause: (_state, row) => gameMovement("margin", row, 0 - numberOf(row.after, "margin")),
   subjects: "book",
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const planned = planGame(state, command);
     if ("path" in planned) return invalid(planned.path, planned.message);
     const { margin } = planned.pricing;
     const house = freeMoneyOf(state);
     if (house < margin) return { code: "house_underfunded", house, margin };
+    if (trialAt !== undefined) return 0;
 
     const gameId = trusted<GameId>(openGame(state, planned).text.id);
     for (const hook of state.hooks.gameOpened) hook(state, gameId, command);

@@ -24,11 +24,13 @@ export const addBankroll: KernelDeclaration<AddBankroll, { readonly house: Minor
   houseCause: "bankroll",
   subjects: "book",
 
-  decide(state, command) {
+  hasTrial: true,
+  decide(state, command, trialAt) {
     const { counters } = state;
     if (counters.openingBankroll + command.amount > BANKROLL_MAX) {
       return { code: "invalid_request", path: "amount", message: "the book cannot hold that much" };
     }
+    if (trialAt !== undefined) return 0;
     const before = counters.house;
     counters.house += command.amount;
     counters.openingBankroll += command.amount;

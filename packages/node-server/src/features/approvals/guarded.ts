@@ -49,10 +49,10 @@ export interface Guarded<Request> {
   /** The figures that the hash in its effect covers, by their names. */
   readonly basis?: (request: Request, scene: Scene) => Readonly<Record<string, string>>;
   /**
-   * Throws the refusal that the request would get now, so that it is not filed: see checks.ts. A list has none, because
+   * Throws the refusal that the request would get now, so that it is not filed: see checks.ts. A list has null, because
    * the book refuses its items one by one.
    */
-  readonly check?: (request: Request, scene: Scene) => void | Promise<void>;
+  readonly check: ((request: Request, scene: Scene) => void | Promise<void>) | null;
   /** The provider's reference that it would use up. Two requests with the same one cannot both move money. */
   readonly reference?: (request: Request) => string;
   /** A route without it submits one command, under the request's own key. */

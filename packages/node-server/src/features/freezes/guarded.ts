@@ -12,6 +12,8 @@ export const GUARDED_FREEZES: GuardedRoutes<typeof FREEZE_ROUTES> = {
       return underEveryWord(`Frozen bets and money would move again. ${text}`.trim());
     },
     waits: "aDay",
+    // The book refuses no release.
+    check: null,
     stops: null,
     holds: null,
     summary: ({ params }, { book }) => ({

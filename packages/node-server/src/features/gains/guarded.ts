@@ -16,6 +16,8 @@ export const GUARDED_GAINS: GuardedRoutes<typeof GAINS_ROUTES> = {
       return { bankroll: isOwn && "Whoever asks may have had a hand in the prices behind these gains." };
     },
     waits: "aDay",
+    // The schema and `risks` refuse all that the book would.
+    check: null,
     stops: null,
     holds: null,
     summary({ body: { userIds } }, { book, money }) {

@@ -11,7 +11,7 @@ import { counted, gainsOf, labelOf, marketName, oddsText, orRefusal } from "../a
 import { firstOf, HIGH_LIMIT, OLD_PRICES } from "../approvals/risks.ts";
 import { A_DAY, briefly, ofGame, untilItBegins } from "../approvals/watched.ts";
 import type { GAME_ROUTES } from "./contract.ts";
-import { withPricing } from "./game-command.ts";
+import { gameCommand, gameOfRef, withPricing } from "./game-command.ts";
 import { gameNotFound } from "./game-now.ts";
 import { asDeducted, basisOf, houseNote, priceValues, runnerDraft, wholeRace } from "./market-drafts.ts";
 import { previewResult } from "./preview-result.ts";
@@ -23,6 +23,7 @@ import { requirePreviewed, tryCommand } from "../approvals/checks.ts";
 import { merged, refuseChanged } from "../edits/edit.ts";
 import { previewWithdrawal } from "./preview-withdrawal.ts";
 import { rescheduling, timesEdit } from "./times-edit.ts";
+import { wirePrices } from "./wire-pricing.ts";
 
 interface AskedVerdict {
   readonly params: { readonly id: number };
@@ -39,6 +40,15 @@ export const GUARDED_GAMES: GuardedRoutes<typeof GAME_ROUTES> = {
         settle: game.draw !== undefined && "Whoever has all seeds of a draw settles it.",
         bankroll: isRaised(book, game.pricing) ? HIGH_LIMIT : openingRisk(game),
       };
+    },
+    check({ body }, scene) {
+      // The repeat of a question gets the market that it has opened.
+      if (gameOfRef(scene.book, body) === undefined)
+        tryCommand(
+          scene,
+          "createGame",
+          gameCommand(withPricing(body, scene.book.rules()), { actor: scene.call.actor }),
+        );
     },
     stops: null,
     holds: null,
@@ -58,6 +68,7 @@ export const GUARDED_GAMES: GuardedRoutes<typeof GAME_ROUTES> = {
       bankroll: body.keepPrices === true && isRaised(book, knownGame(book, params.id).pricing) && OLD_PRICES,
     }),
     waits: "briefly",
+    check: ({ params }, scene) => tryCommand(scene, "resumeGame", { gameId: gameId(params.id) }),
     stops: null,
     holds: null,
     summary: ({ params: { id } }, scene) => ({
@@ -144,6 +155,12 @@ export const GUARDED_GAMES: GuardedRoutes<typeof GAME_ROUTES> = {
       bankroll: priceRisk(book, knownGame(book, params.id).id, body.odds, now),
     }),
     waits: "briefly",
+    check: ({ params, body }, scene) =>
+      tryCommand(scene, "setPrices", {
+        gameId: gameId(params.id),
+        ...body,
+        odds: wirePrices(body.odds, "/odds"),
+      }),
     stops: null,
     holds: null,
     summary: ({ params: { id }, body }, scene) => ({
@@ -161,6 +178,7 @@ export const GUARDED_GAMES: GuardedRoutes<typeof GAME_ROUTES> = {
       ...ofItems(prices, key, digest),
       skipsKeys: prices.some(({ ifPriceVersion }) => ifPriceVersion !== undefined),
     }),
+    check: null,
     stops: null,
     holds: null,
     summary: ({ body: { prices } }, scene) => ({

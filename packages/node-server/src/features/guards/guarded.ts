@@ -4,11 +4,13 @@ import type { GuardedRoutes } from "../approvals/guarded.ts";
 import { underEveryWord } from "../approvals/risks.ts";
 import type { GUARD_ROUTES } from "./contract.ts";
 import { weakeningOf } from "./weakening.ts";
+import type { SiteServices } from "../../services/site-services.ts";
 
 export const GUARDED_GUARDS: GuardedRoutes<typeof GUARD_ROUTES> = {
   "PUT /api/admin/guards": {
     risks: ({ body }, { book }) => underEveryWord(weakeningOf(book.guards(), body)),
     waits: "aDay",
+    check: ({ body }, { services }) => (services as SiteServices).guards.refuseBelowSettings(body),
     stops: null,
     holds: null,
     summary: ({ body: { reason: _reason, ...change } }, scene) => ({

@@ -1,5 +1,5 @@
 // The routes in `contract.ts` that can need a second admin.
-import type { RulesChange } from "@quorumbook/betting-core";
+import { amount as amountOf, type RulesChange } from "@quorumbook/betting-core";
 import { loosensProfitLimits, withFigures } from "@quorumbook/betting-core/internal";
 import { changedValues } from "../approvals/changed-values.ts";
 import type { GuardedRoutes, Value } from "../approvals/guarded.ts";
@@ -58,6 +58,8 @@ export const GUARDED_HOUSE: GuardedRoutes<typeof HOUSE_ROUTES> = {
   },
   "POST /api/admin/bankroll": {
     waits: "aDay",
+    check: ({ body }, scene) =>
+      tryCommand(scene, "addBankroll", { amount: amountOf(body.amount), reason: body.reason }),
     stops: null,
     holds: null,
     summary({ body: { amount } }, { book, money }) {

@@ -34,6 +34,8 @@ export const GUARDED_PERSONS: GuardedRoutes<typeof PERSON_ROUTES> = {
     risks: () => underEveryWord("The exclusions and limits of one account would stop holding for the other."),
     isAlwaysRisky: true,
     waits: "aDay",
+    check: ({ params, body: { together = [], reason } }, scene) =>
+      tryCommand(scene, "partAccounts", { userIds: [params.id, ...together] as UserId[], reason }),
     stops: null,
     holds: null,
     summary: ({ params, body: { together = [] } }) => ({

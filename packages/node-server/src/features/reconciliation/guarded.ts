@@ -63,6 +63,7 @@ export const GUARDED_RECONCILIATION: GuardedRoutes<typeof REPORT_ROUTES & typeof
       refuseCashierAfterRestore(services.machine.book, caller, body);
       return statementExtract(services, body);
     },
+    check: null,
     stops: null,
     async holds({ body }, scene): Promise<Holds> {
       const { rows } = await statementRows(scene, body);

@@ -17,6 +17,8 @@ export const GUARDED_REVIEWS: GuardedRoutes<typeof REVIEW_ROUTES> = {
       return underEveryWord("Every review of profit takes two admins.");
     },
     waits: "aDay",
+    // `risks` refuses a review that has changed.
+    check: null,
     stops: null,
     holds: null,
     summary({ body: { reviews } }, { book, money }) {

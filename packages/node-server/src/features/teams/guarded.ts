@@ -22,6 +22,7 @@ export const GUARDED_TEAMS: GuardedRoutes<typeof TEAM_ROUTES> = {
       bankroll: `${teamName(scene, params.id)} would be two teams, and picks on them could be combined.`,
     }),
     waits: "aDay",
+    check: ({ params, body }, scene) => tryCommand(scene, "partTeam", { teamId: params.id, ...body }),
     stops: null,
     holds: null,
     summary: ({ params, body: { name, competitionId } }, scene) => ({

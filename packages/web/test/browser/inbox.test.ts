@@ -169,6 +169,37 @@ test("a feed's results are settled by two admins, and support finds what they pa
   );
 });
 
+test("the last leg of a double cannot be approved before its entry shows the payout", async () => {
+  await call("POST", "/api/admin/multiples/fund", { amount: 100_000, reason: "A fund" });
+  const matches = await importMatches(call, [inPlay("Annan", "Banff"), inPlay("Crieff", "Dunbar")]);
+  const legs = matches.map(({ gameIds }) => ({
+    picks: [{ gameId: gameIds[0], outcome: "opt2" }],
+    odds: 3.6,
+  }));
+  await tom("POST", "/api/multiples", { stake: 100, legs });
+  for (const { fixtureId } of matches)
+    await expectDenied(
+      call("POST", `/api/fixtures/${fixtureId}/facts`, { facts: { state: "final", score: [0, 0] } }),
+      "second_person_required",
+    );
+  const last = entries(bob).filter({ hasText: "Annan" });
+  const approval = last.getByRole("button", { name: "Approve and apply" });
+  await expect.poll(() => approval.isEnabled()).toBe(true);
+  await last.getByText("No customer's balance changes.").waitFor();
+
+  const held = Promise.withResolvers<void>();
+  await bob.route("**/api/admin/approvals/preview*", (route) => held.promise.then(() => route.fallback()));
+  // The lower entry goes, so the other one keeps its place.
+  const first = entries(bob).filter({ hasText: "Crieff" });
+  await first.getByRole("button", { name: "Approve and apply" }).click();
+  await first.waitFor({ state: "detached" });
+  expect(await approval.isDisabled()).toBe(true);
+  held.resolve();
+  await last.getByText("It pays 12.96 to 1 customer.").waitFor();
+  await approval.click();
+  await bob.getByText("Your inbox is empty.").waitFor();
+});
+
 test("a result whose figures have changed goes back to the first admin, and late bets are voided from the list", async () => {
   await tom("GET", "/api/balance");
   const [match] = await importMatches(call, [inPlay("Wick", "Yeovil")]);

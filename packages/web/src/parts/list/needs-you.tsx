@@ -9,6 +9,7 @@ import { isPointsOnly } from "../../page/has-rounds.ts";
 import { screenPath } from "../console/menu-items.ts";
 import { Icon } from "../graphics/icon.tsx";
 import { Press } from "../inbox/press.tsx";
+import { emergencyStop } from "../staff/emergency-stop.ts";
 import { Panel } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { AdoptRules } from "./adopt-rules.tsx";
@@ -20,7 +21,9 @@ const SCREEN_NAMES = new Map<string, string>(Object.entries(strings.screens));
 
 /** The list of what needs a person. @param onlyProblems shows nothing while there is none */
 export function NeedsYou({ onlyProblems = false }: { readonly onlyProblems?: boolean }) {
-  return <ListPanel list={useList()} onlyProblems={onlyProblems} />;
+  // The list names an emergency stop, so it must not outlast the banner.
+  const list = useList(JSON.stringify(emergencyStop.value));
+  return <ListPanel list={list} onlyProblems={onlyProblems} />;
 }
 
 export function ListPanel({ list, onlyProblems = false }: { list: List; onlyProblems?: boolean }) {

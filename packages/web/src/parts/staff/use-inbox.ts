@@ -16,6 +16,8 @@ const READ_EVERY_MS = 2_000;
 
 export const inbox = signal<Inbox | null>(null);
 export const inboxProblem = signal<Problem | null>(null);
+/** Grows whenever a request has left the inbox. It may have been carried out, which changes what the others would pay. */
+export const departures = signal(0);
 let [turns, shown] = [0, 0];
 
 const storage = new SafeStorage(() => localStorage);
@@ -45,6 +47,8 @@ export async function readInbox(): Promise<void> {
   inboxProblem.value = answer.ok ? null : answer.problem;
   if (!answer.ok) return;
   const before = inbox.peek();
+  const left = new Set(answer.value.approvals.map(({ id }) => id));
+  if (before?.approvals.some(({ id }) => !left.has(id))) departures.value++;
   inbox.value = answer.value;
   // A request that comes or goes changes what is held and stopped, on whichever screen that is shown.
   if (before !== null && statesOf(before) !== statesOf(answer.value)) beginRound();

@@ -41,6 +41,7 @@ function actionOf(method: string, path: string): string {
   const word =
     path
       .replace(/\?.*/, "")
+      .replace(/\/facts$/, "/result")
       .split("/")
       .findLast((part) => /^[a-z-]+$/.test(part)) ?? "";
   const verb = { PUT: "change ", PATCH: "change ", DELETE: "remove from " }[method] ?? "";

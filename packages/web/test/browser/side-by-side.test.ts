@@ -1,3 +1,4 @@
+// @module-tag slow
 // Two admins have the same screens open. No save undoes the other's in silence, and no screen needs a reload.
 import { FIRST_CASHIER, NO_GUARDS } from "@quorumbook/test-support";
 import type { Locator, Page } from "playwright-core";

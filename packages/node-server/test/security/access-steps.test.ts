@@ -24,6 +24,7 @@ import type { Services } from "../../src/services/all-services.ts";
 const { privateKey } = generateKeyPairSync("ed25519");
 const ANN = { userId: "ann", role: "admin", issuedAt: 7 };
 const headers = { authorization: "Bearer abc", "user-agent": "curl" };
+const FUNDS = { amount: 100, reason: "A test" };
 
 function requestOf(config: object, more: object = {}, route = "POST /api/admin/bankroll"): RouteRequest {
   const [method, url] = route.split(" ");
@@ -33,6 +34,7 @@ function requestOf(config: object, more: object = {}, route = "POST /api/admin/b
     headers,
     params: { id: "cy" },
     query: {},
+    ...(url === "/api/admin/bankroll" && { body: FUNDS }),
     socket: {},
     identity: ANN,
     idempotencyKey: null,
@@ -244,7 +246,7 @@ describe("a second admin", () => {
       identity: { ...ANN, userId: "bob" },
       headers: { ...headers, "book-approval": approval },
     });
-    expect([await send(request), request.body]).toEqual([undefined, undefined]);
+    expect([await send(request), request.body]).toEqual([undefined, FUNDS]);
   });
 
   it("is neither the author nor other staff, and has 15 minutes", async () => {

@@ -40,7 +40,12 @@ export function requestOf({ name, route }: Move, random: Random, focus: Focus) {
   const fixture = random.pick(focus.fixtures) ?? 1;
   const sense = senseOf(random, focus, game, fixture);
   const path = pattern.replaceAll(/([\w-]+)\/:\w+/g, (_all, kind: string) => {
-    const known = { games: game, fixtures: fixture, users: focus.customer }[kind];
+    const known = {
+      games: game,
+      fixtures: fixture,
+      users: focus.customer,
+      requests: `key-of-play-${focus.play}`,
+    }[kind];
     return `${kind}/${focus.own?.id ?? known ?? 1 + random.below(4)}`;
   });
   const draw = (schema: Schema | undefined) => schema && randomValue(random, schema, sense);
@@ -149,6 +154,8 @@ function senseOf(random: Random, focus: Focus, game: number, fixture: number): S
       const [first] = book.reviews.withdrawals();
       return [{ paymentId: first?.payment.id ?? 1, profit: first?.profit ?? 1 }];
     },
+    request: () => "POST /api/bets",
+    ageMs: () => 0,
     reason: () => "A test",
   };
   return (name, schema) => (schema.format === "date-time" ? time() : values[name]?.(schema));

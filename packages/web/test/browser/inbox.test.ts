@@ -380,9 +380,8 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     await carl.keyboard.type("Xc");
     await carl.getByRole("heading", { name: "Confirm 19 payments" }).waitFor();
     await carl.getByRole("dialog").getByRole("button", { name: "Request approval" }).waitFor();
-    // The last reference repeats the first.
     for (let place = 0; place < 19; place++) {
-      await carl.keyboard.insertText(`bank-${place % 18}`);
+      await carl.keyboard.insertText(place < 18 ? `bank-${place}` : "used");
       await carl.keyboard.press("Enter");
     }
     await carl.getByText("19 payments awaiting admin approval.").waitFor();
@@ -395,6 +394,8 @@ test("twenty payments fit one screen, and a cashier and an admin decide them wit
     async () => {
       await expect.poll(() => entries(ann).getByText("requested by carl").count()).toBe(20);
       expect(await countInSight(ann, ".inbox > tbody > tr")).toBe(20);
+      // Another payment takes the last reference. Two waiting ones with the same would need room for their warning.
+      await call("POST", "/api/admin/payments", { userId, kind: "deposit", amount: 100, reference: "used" });
       await ann.keyboard.type("Xa\n");
       await ann.getByText("19 payments processed.").waitFor();
       expect(await ann.getByRole("dialog").getByRole("alert").allTextContents()).toEqual([

@@ -245,7 +245,7 @@ test("a bank's statement needs one answer, a second transfer one press, and a cr
   await admin.getByRole("button", { name: /as a new deposit/ }).click();
   await textOf(admin, "statement-preview").toContain("Credited as payment");
   await press(admin, "Clear saved answers");
-  await textOf(admin, "statement-preview").toContain("Nobody has confirmed");
+  await textOf(admin, "statement-preview").toContain("Waits until you tick its kind of row");
 
   await admin.goto(`/admin/customers/${userId}`);
   await press(admin, "Add credit");

@@ -131,7 +131,7 @@ it("one approval covers many results, fits into a header, and acts once", async 
   expect(items.slice(0, 2)).toMatchObject([{ paid: 195 }, { code: "fixture_not_found" }]);
   // The digest would also show the trace of the second approver's key.
   const { book } = node.node.services.machine;
-  const effects = () => [book.totals(), book.fixture(fixtureId as never), book.audit({ limit: 200 })];
+  const effects = () => [book.totals(), book.fixture(fixtureId), book.audit({ limit: 200 })];
   const before = structuredClone(effects());
   expect((await approve("/api/facts", body, approval)).status).toBe(200);
   expect(effects()).toEqual(before);

@@ -70,7 +70,15 @@ export async function followTutorials({ cwd, env, start }: Place): Promise<void>
   await admin.getByTestId("balance").getByText("108.80").waitFor();
   await press(admin, README, "New game", "Fill in an example", "Open for betting");
   await admin.waitForURL("**/games/2");
-  await pasteTwice(README, /"id": \d+,\s+"gameId": 2,.*"balance": 9000/s);
+  // The second paste gets other odds, and so is another bet. Its last request alone is a retry.
+  const [curl = ""] = blocksOf(README, "sh", port);
+  const retry = curl.slice(curl.lastIndexOf("curl"));
+  for (const [block, balance] of [
+    [curl, 9000],
+    [retry, 9000],
+    [curl, 8000],
+  ] as const)
+    expect(await paste(block), block).toMatch(new RegExp(`"gameId": 2,.*"balance": ${balance}`, "s"));
 
   await admin.goto(link);
   await press(admin, QUICKSTART, "New game", "Fill in an example", "Open for betting");

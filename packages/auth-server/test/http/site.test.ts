@@ -31,7 +31,7 @@ it("of two saves of a user's role that cross, one is refused", async () => {
       server.app.inject({ method: "PATCH", url, headers, payload: { role, ifUnchanged: { role: seen } } }),
     ),
   );
-  expect(saves.map(({ statusCode }) => statusCode)).toEqual([200, 409]);
+  expect(saves.map(({ statusCode }) => statusCode).toSorted((a, b) => a - b)).toEqual([200, 409]);
 });
 
 describe("the site", () => {
@@ -41,15 +41,18 @@ describe("the site", () => {
     const saves = await Promise.all(
       ["New bank", "Other bank"].map((payText) => put({ payText, ifUnchanged: { payText: "Old bank" } })),
     );
-    expect(saves.map(({ statusCode }) => statusCode)).toEqual([200, 409]);
-    expect(saves[1]?.json()).toMatchObject({
+    expect(saves.map(({ statusCode }) => statusCode).toSorted((a, b) => a - b)).toEqual([200, 409]);
+    // Either save may come first.
+    const isFirstSaved = saves[0]!.statusCode === 200;
+    const saved = isFirstSaved ? "New bank" : "Other bank";
+    expect(saves[isFirstSaved ? 1 : 0]?.json()).toMatchObject({
       code: "changed_meanwhile",
-      fields: [{ path: "payText", now: "New bank" }],
+      fields: [{ path: "payText", now: saved }],
     });
     const pages = [{ slug: "terms", title: "Terms", text: "Two" }];
     expect((await put({ pages, ifUnchanged: { "pageTexts.terms": "None" } })).statusCode).toBe(409);
-    await put({ payText: "New bank", notice: "Closed" });
-    await put({ payText: "New bank" });
+    await put({ payText: saved, notice: "Closed" });
+    await put({ payText: saved });
     const { items } = (await server.app.inject({ url: "/api/auth/audit", headers })).json();
     const changes = items.filter(({ action }: { action: string }) => action === "site_changed");
     expect(changes.map(({ after }: { after: string }) => after)).toEqual([

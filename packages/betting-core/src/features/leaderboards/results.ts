@@ -50,7 +50,12 @@ export interface Results {
   /** Returns one customer's row of that table; undefined if they have none. */
   standing(id: UserId, from?: number, to?: number): Standing | undefined;
   /** Ranks the customers by their singles on the games and fixtures of one competition, in all seasons. */
-  ofCompetition(name: string): { readonly rows: readonly Standing[]; find(id: UserId): Standing | undefined };
+  ofCompetition(name: string): {
+    /** The best customer comes first. */
+    readonly rows: readonly Standing[];
+    /** Returns one customer's row; undefined if they have none. */
+    find(id: UserId): Standing | undefined;
+  };
   /** Returns one customer's sums for each run of `daysEach` days, beginning at `from`. */
   ofUser(id: UserId, from: number, to: number, daysEach: number): readonly Tally[];
   /** Returns the house's side of the days that have a bet, newest first. */

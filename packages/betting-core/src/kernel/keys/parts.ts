@@ -10,6 +10,7 @@ import type { KernelState } from "../state.ts";
 import { hashRequest } from "./hash-request.ts";
 import { DAY, HOUR, type Slot } from "./requests-table.ts";
 
+/** A command that can be one of several steps of a request. */
 export interface Part {
   /** The idempotency key of the actor's request that this command is a part of; from version 10 on. */
   readonly partOf?: string;

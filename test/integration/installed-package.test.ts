@@ -44,7 +44,7 @@ let original: string;
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "quorumbook-installed-"));
   await run("npm", ["pack", "--loglevel=error", "--pack-destination", folder], { cwd: projectRoot });
-  tarball = join(folder, "quorumbook-2.0.0.tgz");
+  tarball = join(folder, "quorumbook-2.1.0.tgz");
   original = await install(tarball);
 }, INSTALL_MS);
 afterAll(() => rm(folder, { recursive: true, force: true }));

@@ -28,7 +28,7 @@ const NAMES = ["raft-store", "betting-core", "client"] as const;
 type Name = (typeof NAMES)[number];
 
 let folder: string;
-const tarballOf = (name: Name) => join(folder, `quorumbook-${name}-2.0.0.tgz`);
+const tarballOf = (name: Name) => join(folder, `quorumbook-${name}-2.1.0.tgz`);
 const homeOf = (name: Name) => join(folder, name);
 const installed = (name: Name, path = "") => join(homeOf(name), "node_modules/@quorumbook", name, path);
 

@@ -33,7 +33,7 @@ test("the nodes' figures and the chart of commits update without a request", asy
   await expect.poll(applied).toBeGreaterThan(before);
   for (const node of ["node1", "node2", "node3"]) {
     const card = admin.getByTestId(`node-${node}`);
-    for (const word of ["Awaiting commit", "WebSockets", "Snapshot", "just now", "2.0.0", "State hash"]) {
+    for (const word of ["Awaiting commit", "WebSockets", "Snapshot", "just now", "2.1.0", "State hash"]) {
       await expect.poll(() => card.textContent()).toContain(word);
     }
   }

@@ -125,7 +125,7 @@ describe("an operator who watches the cluster", () => {
       })
       .toMatchObject({
         commitMs: { p50: expect.any(Number), p99: expect.any(Number) },
-        nodes: [{ nodeId: "node1", version: "2.0.0", queue: 0, heardAgoMs: 0, sockets: 1 }],
+        nodes: [{ nodeId: "node1", version: "2.1.0", queue: 0, heardAgoMs: 0, sockets: 1 }],
       });
   });
 

@@ -9,6 +9,7 @@ const STAFF = "1800000000000";
 const SITE = { coins: "gems", stake: 100 };
 const RULES = withKindDefaults({ site: SITE });
 const QUESTION = { question: "Rain?", category: "real", outcomes: ["Yes", "No"], pricing: {} } as const;
+const MOVING_RESULT = { ...RESULT, pricing: { prior: [4_000, 3_000, 3_000] } };
 
 function siteDesk(...users: string[]): Desk {
   const desk = deskWith(undefined, { rules: RULES });
@@ -155,17 +156,11 @@ test("a ref names one question, and a competition has its questions, its matches
 });
 
 /** Several ids bet and cash out on one question, with stakes so small that rounding matters. */
-function playTogether(seed: number, odds: object, winner: string | undefined, isQuestion = true): Desk {
+function playTogether(seed: number, odds: object, winner: string | undefined): Desk {
   const random = new Random(seed);
   const users = ["a", "b", "c"];
   const desk = siteDesk(...users);
-  desk.accept("createGame", {
-    ...QUESTION,
-    ref: "q",
-    competition: "Cup",
-    pricing: odds,
-    ...(isQuestion && { isQuestion }),
-  });
+  desk.accept("createGame", { ...QUESTION, ref: "q", competition: "Cup", pricing: odds });
   for (let step = 0; step < 40; step++) {
     const actor = random.pick(users);
     const [open] = desk.book.bets({ userId: userId(actor), status: "open" }).items;
@@ -188,13 +183,30 @@ test.each([
       return balanceOf(desk, "a") + balanceOf(desk, "b") + balanceOf(desk, "c") - 3_000;
     });
     expect(Math.min(...gains), `seed ${seed}`).toBeLessThanOrEqual(0);
-    expect(ifVoided, `seed ${seed}`).toBe(0);
+    expect(ifVoided, `seed ${seed}`).toBeLessThanOrEqual(0);
   }
+});
+
+test.each([
+  ["a question", (desk: Desk) => desk.accept("createGame", QUESTION)],
+  ["an outright", (desk: Desk) => desk.accept("createGame", { ...QUESTION, marketType: "outright" })],
+  ["a match's market", (desk: Desk) => desk.accept("putFixture", match([MOVING_RESULT]))],
+])("a second id that moves the odds of %s gains nothing by a void", (_name, open) => {
+  const desk = siteDesk("first", "second");
+  open(desk);
+  bet(desk, "first", 1, 1, 100);
+  for (let count = 0; count < 8; count++) expect(bet(desk, "second", 1, 1, 100)).toBe("accepted");
+  desk.accept("cashOut", { actor: "first", betId: 1, price: 1, accept: "any" });
+  // Whatever the first id holds now, it can withdraw after a day, and never pay back.
+  expect(balanceOf(desk, "first")).toBe(1_000);
+  desk.accept("voidGame", { gameId: 1 });
+  expect([balanceOf(desk, "first"), balanceOf(desk, "second")]).toEqual([1_000, 1_000]);
+  checkBook(desk.book);
 });
 
 // The golden log of version 10 is not a site's book, which must be one from its first entry.
 test("the bytes and the digest of a site's book stay as they are", async () => {
-  const desk = playTogether(1, {}, "opt1", false);
+  const desk = playTogether(1, {}, "opt1");
   desk.accept("setSiteUser", { userId: "b", action: "block" });
   const copy: Book = await restored(desk);
   checkBook(copy);

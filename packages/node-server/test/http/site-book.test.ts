@@ -257,7 +257,7 @@ it("after a restore, the key ends only that restore's hold, and resumes the susp
   expect((await bet(ann)).status).toBe(201);
 });
 
-it("a void undoes a cash-out, so two ids gain nothing by moving the odds", async () => {
+it("two ids gain nothing by moving the odds, neither before a void nor after it", async () => {
   const { byKey, send, join, bet } = await open();
   await byKey("POST /api/games", { ...QUESTION, odds: "moving" });
   const [first, second] = [await join("first"), await join("second")];
@@ -270,7 +270,7 @@ it("a void undoes a cash-out, so two ids gain nothing by moving the odds", async
     Promise.all(
       [first, second].map(async (token) => (await send(token, "GET /api/balance")).body["balance"]),
     );
-  expect((await balances())[0]).toBeGreaterThan(1_000);
+  expect((await balances())[0]).toBe(1_000);
   await byKey("POST /api/games/1/void", {});
   expect(await balances()).toEqual([1_000, 1_000]);
 });

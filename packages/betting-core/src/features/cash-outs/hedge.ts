@@ -66,7 +66,10 @@ export function hedgeOf(
   }
   let cut = hasOneCut ? mulDivCeil(price, saleCutOf(state), BASIS_POINTS) : 0;
   // If stakes go back, an unsold bet gains nothing. So the gain of a sale is cut by the chance of that.
-  cut += mulDivCeil(Math.max(0, price - cut - stake), pushBpAtMost(state, game, at), BASIS_POINTS);
+  // On a site, one person can move the odds under a second id, whose stake a void returns. So the house keeps all of the
+  // gain there. Undoing the sale instead would only leave a debt on an id that can be abandoned.
+  const keptBp = state.rules?.site === undefined ? pushBpAtMost(state, game, at) : BASIS_POINTS;
+  cut += mulDivCeil(Math.max(0, price - cut - stake), keptBp, BASIS_POINTS);
   if (cut === price) return undefined;
   const last = stakes.findLastIndex((needed) => needed > 0);
   stakes[last] = (stakes[last] as number) + cut;

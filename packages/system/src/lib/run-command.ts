@@ -1,5 +1,7 @@
 // Scripts import this before any package is built, so it imports no other package.
 
+import { existsSync } from "node:fs";
+import { dirname } from "node:path";
 import { CommandError } from "./command-error.ts";
 import { exitCodes } from "./exit-codes.ts";
 import { cacheCompiledCode } from "./program-files.ts";
@@ -37,5 +39,15 @@ export function explained(error: unknown): CommandError | undefined {
   if (code === "FILE_DAMAGED") return new CommandError(message, exitCodes.damaged);
   if (syscall === undefined || (path === undefined && !/^(?:ENOSPC|EDQUOT|EIO|EROFS)$/.test(code)))
     return undefined;
-  return new CommandError(`${message}. ${ADVICE.find(([codes]) => codes.test(code))?.[1]}`);
+  const missing = missingIn(error);
+  const cause = missing === undefined ? message : `${missing} does not exist`;
+  return new CommandError(`${cause}. ${ADVICE.find(([codes]) => codes.test(code))?.[1]}`);
+}
+
+/** The file, or its folder if that is missing too, as for a file that was to be created. A call with two paths may lack either. */
+export function missingIn(error: unknown): string | undefined {
+  if (!(error instanceof Error) || "dest" in error) return undefined;
+  const { code, path }: NodeJS.ErrnoException = error;
+  if (code !== "ENOENT" || path === undefined) return undefined;
+  return existsSync(dirname(path)) ? path : `the folder ${dirname(path)}`;
 }

@@ -1,7 +1,7 @@
 import { DamagedFile } from "@quorumbook/raft-store/platform";
 import { CommanderError } from "commander";
 import { type OutputKind, outputKindOf, watchOutput } from "../lib/closed-output.ts";
-import { explained } from "../lib/run-command.ts";
+import { explained, missingIn } from "../lib/run-command.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { createProgram } from "./program.ts";
 import { withSourceLines } from "../lib/source-lines.ts";
@@ -23,7 +23,7 @@ try {
 
 /** @returns the exit code */
 async function report(thrown: unknown): Promise<number> {
-  const error = thrown instanceof DamagedFile ? explained(thrown) : thrown;
+  const error = thrown instanceof DamagedFile || missingIn(thrown) !== undefined ? explained(thrown) : thrown;
   // Commander has printed the message. Its exit code is 0 after --help, and 1 for bad arguments.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
   if (error instanceof CommandError) return say(withTypedCommands(error.message), error.exitCode);

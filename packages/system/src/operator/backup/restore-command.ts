@@ -1,6 +1,6 @@
 // `quorumbook restore`: a whole system on this machine, one member of a cluster, or the accounts.
 import { randomBytes } from "node:crypto";
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { writeDurably } from "@quorumbook/raft-store/platform";
@@ -220,6 +220,8 @@ async function restoreAndStart(job: Job): Promise<void> {
     throw new CommandError(
       `the backup is encrypted: name ${keyWords(partsOf(source)?.keys)} with --key FILE`,
     );
+  // A mistyped name must not lead to a question about the settings.
+  if (!isContinuous(source)) statSync(source);
   await confirmOtherSettings(job, settings);
   const { json, state, lines } = await restoreWhole({ ...job, env }, settings, {
     mayOverwrite: () => mayOverwrite(job),

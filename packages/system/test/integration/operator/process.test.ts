@@ -33,7 +33,7 @@ describe("QUORUMBOOK_URL", () => {
       out: expect.stringContaining("Usage: quorumbook status"),
     });
     const verify = await runToEnd([...COMMAND_LINE, "verify", join(folder, "missing")], { env });
-    expect(verify.err).toContain("ENOENT");
+    expect(verify.err).toContain(`${join(folder, "missing")} does not exist`);
   });
 });
 

@@ -2,8 +2,7 @@
 
 import { stateOf } from "../../all-features/state-of.ts";
 import type { Book } from "../../book.ts";
-import { offerForAll } from "../../features/questions/sell-all-positions.ts";
-import { type PositionAsked, positionOffer } from "../../features/questions/sell-position.ts";
+import { offerForAll, type PositionAsked, positionOffer } from "../../features/questions/sell-position.ts";
 import { present } from "../../kernel/base/present.ts";
 import { type GameId, type MinorUnits, trusted, type UserId } from "../../kernel/base/units.ts";
 import { SINCE } from "../../kernel/base/versions.ts";

@@ -23,8 +23,10 @@ type Reason =
   | { readonly code: "given_up" }
   | { readonly code: "game_not_found"; readonly gameId: GameId }
   | { readonly code: "unknown_outcome"; readonly outcome: string }
-  /** Not open, or past `closesAt` (then `gameStatus` is `closed`). */
-  /** With `awaitsCorrection`, a waiting correction would change a result that this multiple rests on. */
+  /**
+   * Not open, or past `closesAt` (then `gameStatus` is `closed`). With `awaitsCorrection`, a waiting correction would change a
+   * result that this multiple rests on.
+   */
   | { readonly code: "betting_closed"; readonly gameStatus: GameStatus; readonly awaitsCorrection?: true }
   /** With `waitsForReturn`, the break's time is over, and the customer has not confirmed their return. */
   | { readonly code: "excluded"; readonly excludedUntil: UnixMillis; readonly waitsForReturn?: true }

@@ -45,7 +45,7 @@ export async function followBackup(machine: Machine): Promise<void> {
   await machine.run(page.next("settings set"));
   await machine.run(page.next("accept-store"));
 
-  page.skip("is only named, as the command that has run above", "backup-key");
+  page.skip("is only named, as a command that has run above", "backup-key", "quorumbook verify");
   await machine.run(page.next("install -d"));
   await machine.finish(await admin.confirm(machine.launch(page.next("quorumbook login"))));
   await machine.run(page.next("quorumbook backup"));

@@ -41,6 +41,7 @@ async function withDomain(machine: Machine, page: Page): Promise<void> {
 async function withoutNode(machine: Machine, page: Page): Promise<void> {
   await machine.enter("quorumbook");
   await machine.run(page.next("npm run download"), { isOnline: true });
+  page.skip("needs the Internet", "apt-get install libatomic1");
   await machine.run(page.next("tar"));
   await machine.run(page.next("ln"));
 

@@ -273,14 +273,17 @@ describe("the key of a program", () => {
   beforeAll(requireTwoAdmins);
 
   it.each<[KeyScope, RegExp]>([
-    ["prices", /^(?!GET|\w+ \/api\/auth\/).*\/(prices|suspend|resume|emergency-stop(\/end)?|live|model)$/],
-    ["results", /^POST .*\/(close|settle|facts)(\/preview)?$/],
+    [
+      "prices",
+      /^(?!GET|\w+ \/api\/auth\/).*\/(prices|suspend|resume|emergency-stop(\/end)?|live|model|give-up)$|^GET \/api\/admin\/stops$/,
+    ],
+    ["results", /^POST .*\/(close|settle|facts|give-up)(\/preview)?$/],
     [
       "bets",
       // The key is an admin's, and staff place no bets on a book that needs two admins.
-      /^GET \/api\/(account$|balance|transactions|limits|payments|results|table|allowance|bets|multiples|seasons|round|points|overdue-results|standings|members|visit|requests)|api\/(multiples\/preview|caps)|\/(picks?|joker)$/,
+      /^GET \/api\/(account$|balance|transactions|limits|payments|results|table|allowance|bets|multiples|seasons|round|points|overdue-results|standings|members|visit|requests)|api\/(multiples\/preview|caps)|\/(picks?|joker|give-up)$/,
     ],
-    ["read", /^GET \/api\/(?!auth|cluster\/(backup|archive))/],
+    ["read", /^GET \/api\/(?!auth|site\/|cluster\/(backup|archive))/],
   ])("with the scope %s opens its routes and no others", async (scope, allowed) => {
     const statuses = await statusesFor((await createKey(scope)).key, await allRoutes());
     assertNo("wrongly granted access", () =>

@@ -37,8 +37,10 @@ test("the nodes' figures and the chart of commits update without a request", asy
       await expect.poll(() => card.textContent()).toContain(word);
     }
   }
-  // The stream brought all changes. Only the session, the console, the strip and the findings ask by their own timers.
-  const byTimer = /\/(refresh|inbox(\?.*)?|restore|check|demo|playground(\/stream)?)$/;
+  // The stream brought all changes. Only the session, the console, the strip, the findings and the page's rounds ask by
+  // their own timers.
+  const byTimer =
+    /\/(refresh|inbox(\?.*)?|emergency-stop|restore|check|demo|playground(\/stream)?|rules|limits(\?.*)?|site)$/;
   // The strip also reads each new bet, to look for it after a failover.
   const betCheck = "/api/admin/bets?limit=200&consistency=linearizable";
   expect(asked.filter((path) => !byTimer.test(path) && !path.endsWith(betCheck))).toEqual([]);

@@ -38,6 +38,12 @@ export async function walk(
       url.searchParams.set("unknown", "1");
     return route.fallback({ url: url.href });
   });
+  // A real change of a user's access would shut out another visitor, so the request gets the stored values back.
+  await page.route(/\/api\/auth\/users\/\d+$/, (route) =>
+    route.request().method() === "PATCH"
+      ? route.fallback({ postData: JSON.stringify(route.request().postDataJSON().ifUnchanged) })
+      : route.fallback(),
+  );
   page.on("request", (request) => {
     const { pathname } = new URL(request.url());
     open.add(request);
@@ -141,7 +147,16 @@ function pressNext({ pressed, spared }: { pressed: readonly string[]; spared: Re
 /** Runs in the page. It fills in what the open dialog requires, and sends it. Returns false if there is nothing to send. */
 function sendDialog(): boolean {
   const form = document.querySelector<HTMLFormElement>("dialog[open] form");
-  if (form === null || form.querySelector(".trouble:not(:empty)") !== null) return false;
+  if (form === null) return false;
+  const trouble = form.querySelector(".trouble:not(:empty)");
+  if (trouble !== null) {
+    // A form that edits stored values sends nothing until one of them has changed.
+    const field = form.querySelector<HTMLInputElement>("input[type=checkbox]") ?? form.querySelector("input");
+    if (field === null || trouble.textContent !== "You have not changed anything.") return false;
+    if (field.type === "checkbox") field.checked = !field.checked;
+    else field.value = field.type === "datetime-local" ? "2030-01-01T12:00" : "2";
+    field.dispatchEvent(new Event("input", { bubbles: true }));
+  }
   for (const field of form.querySelectorAll<HTMLInputElement | HTMLSelectElement>(
     "input:required, textarea:required, select",
   )) {

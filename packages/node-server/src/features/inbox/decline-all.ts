@@ -1,6 +1,7 @@
 // Ends all that one author or feed has waiting, such as after a trader's dismissal. The admin first sees what that sets free.
 import { type Command, gameId, type PaymentView, type UserId } from "@quorumbook/betting-core";
 import { type Protector, protectionsOf } from "@quorumbook/betting-core/internal";
+import { waitingWithdrawals } from "@quorumbook/sources/statement-tables";
 import { hash } from "node:crypto";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { logTime, refused } from "../../http/route-steps.ts";
@@ -74,17 +75,7 @@ function setFreeBy({ machine: { book }, protections }: BookServices, hasEnded: (
     protections.whyHeld(payment) !== undefined &&
     protectionsOf(book).holdersOf(payment.userId, { paymentId: payment.id }, { unstored, hasEnded })
       .length === 0;
-  const released: PaymentView[] = [];
-  for (let cursor: number | null | undefined; cursor !== null;) {
-    const page = book.payments({
-      state: "requested",
-      kind: "withdrawal",
-      limit: 200,
-      ...(cursor && { cursor }),
-    });
-    released.push(...page.items.filter(isReleased));
-    cursor = page.nextCursor;
-  }
+  const released = waitingWithdrawals(book).filter(isReleased);
   return {
     markets: reopened.length,
     withdrawals: released.length,

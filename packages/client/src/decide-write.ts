@@ -31,6 +31,7 @@ export async function decideWrite<Value>(
 
 /** Only the book's own decision, which has a log index, says what has become of an earlier attempt. */
 function isFinal(problem: Problem, mayHaveHappened: boolean): boolean {
-  if (NO_REFUSALS.includes(problem.code)) return false;
+  // The release of a freeze carries out a kept request.
+  if (NO_REFUSALS.includes(problem.code) || problem.facts["isKept"] === true) return false;
   return !mayHaveHappened || MALFORMED.includes(problem.code) || isStoredRefusal(problem);
 }

@@ -4,9 +4,12 @@ import { QuorumbookClient } from "../src/index.ts";
 const OWN = { key: "transfer-0001" };
 const BY_BOOK = { "book-command-index": "7" };
 const problem =
-  (code: string, status: number, headers = {}) =>
+  (code: string, status: number, headers = {}, facts = {}) =>
   () =>
-    Response.json({ code }, { status, headers: { "content-type": "application/problem+json", ...headers } });
+    Response.json(
+      { code, ...facts },
+      { status, headers: { "content-type": "application/problem+json", ...headers } },
+    );
 const lost = () => Promise.reject(new TypeError("fetch failed"));
 const noLeader = Array(9).fill(problem("no_leader", 503));
 
@@ -28,6 +31,13 @@ test.each([
   ["another request under the key", "undecided", OWN, [problem("idempotency_conflict", 409, BY_BOOK)]],
   ["a freeze that a late copy could outlast", "undecided", OWN, [problem("frozen", 409, BY_BOOK)]],
   ["a failure that a release could carry out", "undecided", OWN, [problem("set_aside", 409, BY_BOOK)]],
+  ["a failure of the first attempt", "refused", {}, [problem("set_aside", 409, BY_BOOK)]],
+  [
+    "a failure that is kept for the release",
+    "undecided",
+    {},
+    [problem("set_aside", 409, BY_BOOK, { isKept: true })],
+  ],
   ["a key that was given up", "refused", OWN, [problem("given_up", 409)]],
   ["a request for approval", "undecided", {}, [problem("second_person_required", 403, BY_BOOK)]],
 ])("after %s, a deposit is %s", async (_, type, options, attempts) => {

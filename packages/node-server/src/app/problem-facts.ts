@@ -62,6 +62,13 @@ export const PROBLEM_FACTS = {
     mayBeOnlyAdmin: Type.Optional(Type.Literal(true, { description: "The book may have no other admin" })),
     ...next,
   },
+  set_aside: {
+    isKept: Type.Optional(
+      Type.Literal(true, {
+        description: "The request is protective, so the release of the freeze carries it out",
+      }),
+    ),
+  },
   already_done: {
     sameRequest: Type.Optional(
       Type.Boolean({

@@ -274,7 +274,8 @@ export const PROBLEMS = {
   set_aside: {
     status: 409,
     title: "A bug kept the book from carrying out the request",
-    cause: "A rule failed on this request. Nothing of it happened, and what it was about is frozen.",
+    cause:
+      "A rule failed on this request. Nothing of it happened, and what it was about is frozen. With `isKept`, the release of the freeze carries it out.",
     advice: "Do not retry until an admin has released the freeze. The admins have been told.",
     operator: "See [freezes](docs/operate/halts.md).",
   },

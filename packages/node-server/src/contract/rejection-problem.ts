@@ -296,7 +296,8 @@ function problemOf(rejection: Rejection): Refusal {
     case "set_aside":
       return {
         code,
-        detail: "A bug kept the book from doing this. Nothing happened, and it is being looked at.",
+        detail:
+          "A bug kept the book from doing this. Nothing has happened so far, and it is being looked at.",
       };
     case "frozen":
       return { code, detail: "This is being looked at. Try again when an admin has released it." };

@@ -1,9 +1,11 @@
 // What became of a write, read by its idempotency key or by giving it up.
 import { SYSTEM } from "@quorumbook/betting-core";
-import { expect, it, onTestFinished } from "vitest";
+import { hash } from "node:crypto";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { GUARDED_ACTIONS } from "../../src/contract/route.ts";
 import { ROLES } from "../../src/security/roles.ts";
 import { BOB, reason, Scene, type Write } from "../retries/scene.ts";
+import { injectFault } from "../support/inject-fault.ts";
 import { HOUR } from "../support/match-day.ts";
 import { expectProblem, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
 
@@ -197,6 +199,80 @@ it("a late copy of a refused approval does nothing, and its answer outlasts the 
   expectProblem(await s.send(BANKROLL, KEY, approver), 409, "given_up");
   await s.send([`DELETE /api/admin/inbox/${id}`], "the-decline", BOB);
   expect(await s.giveUp(BANKROLL, KEY, 0, BOB)).toEqual({ status: "rejected" });
+});
+
+it.each([
+  [1, "begun"],
+  [0, "rejected"],
+])("the approver of two results, of which the book has recorded %i, is told %s", async (recorded, status) => {
+  const s = await newScene({ secondPerson: GUARDED_ACTIONS });
+  const matches = [await s.playedFixture(), await s.playedFixture()];
+  const facts = { state: "final", score: [1, 0] };
+  const results = matches.map(({ id: fixtureId }, place) => ({
+    fixtureId,
+    facts,
+    ...(place >= recorded && { previewHash: "1".repeat(16) }),
+  }));
+  const list: Write = ["POST /api/facts", { results }];
+  const headers = { "book-approval": String((await s.send(list)).body["approval"]) };
+  expect((await s.send(list, KEY, { ...BOB, headers })).status).toBe(200);
+  expect(matches.filter(({ id }) => s.book.fixture(id)?.facts)).toHaveLength(recorded);
+  expect(await s.giveUp(list, KEY, 0, BOB)).toEqual({ status });
+});
+
+const TOKEN = `qbk_${"g".repeat(43)}`;
+const PROGRAM = { headers: { authorization: `Bearer ${TOKEN}` } };
+const GIFT: Write = ["POST /api/games", { question: "A gift?", outcomes: ["Yes", "No"], odds: [3, 3] }];
+
+/** A program has asked under `KEY`, and Eve has adopted its request. */
+async function adoptedRequest() {
+  const script = { id: 1, name: "Script", scope: "games", userId: "admin", role: "admin", expiresAt: 9e12 };
+  const keys = [{ ...script, keyHash: hash("sha256", TOKEN) }];
+  const s = await newScene({ secondPerson: GUARDED_ACTIONS, keys });
+  await s.send(GIFT, KEY, PROGRAM);
+  return { s, asked: await s.send(GIFT, "the-adoption", { as: "eve", role: "admin" }) };
+}
+
+it("a program's adopted request is not called undone if its node has failed after carrying it out", async () => {
+  const { s, asked } = await adoptedRequest();
+  const { games } = s.book.totals();
+  vi.spyOn(s.node.node.services.approvals, "endApproved").mockImplementation(async (_services, request) => {
+    request.approved = null;
+  });
+  expect((await s.approve(GIFT, asked)).status).toBe(201);
+  expect(s.book.totals().games).toBe(games + 1);
+  expect(await s.giveUp(GIFT, KEY, 0, PROGRAM)).toEqual({ status: "filed" });
+  await s.pass(HOUR);
+  expect(await s.giveUp(GIFT, KEY, HOUR, PROGRAM)).toEqual({ status: "unknown" });
+});
+
+it("a program's adopted request that was done stays accepted after the inbox has forgotten it", async () => {
+  const { s, asked } = await adoptedRequest();
+  await s.approve(GIFT, asked);
+  await s.pass(HOUR);
+  expect(await s.giveUp(GIFT, KEY, HOUR, PROGRAM)).toEqual({ status: "accepted" });
+});
+
+it("a program's adopted request that nobody has approved is given up", async () => {
+  const { s } = await adoptedRequest();
+  await s.pass(HOUR);
+  expect(await s.giveUp(GIFT, KEY, HOUR, PROGRAM)).toEqual(GIVEN_UP);
+});
+
+it.each([
+  ["suspendGame", "suspend", true, { status: "waiting" }],
+  ["voidGame", "void", undefined, GIVEN_UP],
+])("a %s that is set aside says whether a release will carry it out", async (type, action, isKept, fate) => {
+  const s = await newScene();
+  const write: Write = [`POST ${(await s.game()).path}/${action}`, { reason }];
+  injectFault(s.node.node.services.machine, (_work, command) => {
+    if (command?.type === type) throw new TypeError("a bug");
+  });
+  const failed = await s.send(write, KEY);
+  expectProblem(failed, 409, "set_aside");
+  expect(failed.body["isKept"]).toBe(isKept);
+  await expect.poll(() => s.node.node.services.machine.isRebuilding).toBe(false);
+  expect(await s.giveUp(write, KEY)).toEqual(fate);
 });
 
 it("a write that ignores its key is never called undone, and a read cannot be given up", async () => {

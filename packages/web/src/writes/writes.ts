@@ -358,7 +358,8 @@ export class Writes {
       if (answer.ok) return this.decide(key, answer);
       const { problem } = answer;
       refusal = answer;
-      isOpen ||= leavesOutcomeOpen(problem);
+      // The release of a freeze carries out a kept request.
+      isOpen ||= leavesOutcomeOpen(problem) || problem.facts["isKept"] === true;
       const isTemporary = isSafeToRetry(problem) || (problem.code === "rate_limited" && hasKey);
       if (!isOpen && !(isTemporary && (write.basis || tries < SAFE_RETRIES))) break;
       if (!isTemporary && !leavesOutcomeOpen(problem)) return await this.#endInDoubt(key, problem);

@@ -322,6 +322,18 @@ test.each([
   },
 );
 
+test("a write that the release of a freeze will carry out waits, and its form gets no refusal", async () => {
+  const { world, load, states } = newWorld();
+  Object.assign(world, {
+    refuses: refusal("set_aside", { commandIndex: 7, facts: { isKept: true } }),
+    fate: "waiting",
+  });
+  const { answer } = load().send({ method: "PUT", path: "/api/limits", body: {} });
+  expect(await answer).toEqual({ ok: false, problem: IN_NOTICE });
+  await new Promise(setImmediate);
+  expect(states()).toEqual(["waiting"]);
+});
+
 test("a write that was already done ends in a notice, and its form gets no refusal", async () => {
   const { world, load, states } = newWorld();
   world.refuses = refusal("already_done");

@@ -46,16 +46,20 @@ export function fateOf(state: BookState, actor: UserId, key: string, at: number)
   if (traceOf("releaseFreeze") !== undefined) return { status: "accepted" };
   const slot = findKey(state, actor, key, at);
   const own = slot === 0 ? undefined : fateOfResult(requests.recordOf(slot).result);
-  const approved = traceOf("decideApproval");
+  const [filed, approved] = [traceOf("askApproval"), traceOf("decideApproval")];
+  const approval =
+    approved === undefined ? undefined : fateOfApproval(entryOf(state, "askedIndex", approved), at);
   // Only a refused approval is closed after it has arrived, and its answer must outlast its entry.
-  if (approved !== undefined && own?.code === "given_up") return { status: "rejected" };
-  if (approved !== undefined) return fateOfApproval(entryOf(state, "askedIndex", approved), at);
+  if (approval !== undefined && filed === undefined)
+    return own?.code === "given_up" ? { status: "rejected" } : approval;
   // A node notes with this command that an approved request is done, also if it ran under the key of an adopting admin.
   if (traceOf("openAccount") !== undefined) return { status: "accepted" };
   if (own !== undefined) return own;
   if (ITEMS.some((type) => traceOf(type) !== undefined)) return { status: "begun" };
-  const entry = entryOf(state, "id", traceOf("askApproval"));
-  return entry !== undefined && mayBeCarriedOut(state, entry, at) ? { status: "filed" } : undefined;
+  const entry = entryOf(state, "id", filed);
+  if (entry !== undefined && mayBeCarriedOut(state, entry, at)) return { status: "filed" };
+  // An adopted request was approved, and may have run under the admin's key although no node has noted that.
+  return approval === undefined || approval.status === "rejected" ? undefined : { status: "unknown" };
 }
 
 export function fateOfResult(result: number): RequestFate {
@@ -77,7 +81,7 @@ function entryOf(
 /** An approval runs under the key of its request's author, so only the inbox knows how it has ended. */
 function fateOfApproval(entry: ApprovalRecord | undefined, at: number): RequestFate {
   if (entry?.state === "done") return { status: "accepted" };
-  if (entry?.state === "refused") return { status: "rejected" };
+  if (entry?.state === "refused") return { status: entry.isBegun ? "begun" : "rejected" };
   // If its node has failed while it carried the request out, nothing ends the entry before it expires.
   return { status: entry?.state === "approved" && at < entry.expiresAt ? "waiting" : "unknown" };
 }

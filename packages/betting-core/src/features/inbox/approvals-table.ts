@@ -32,6 +32,8 @@ export interface ApprovalRecord {
   /** An `approved` request is being carried out. It is then `done`, or the book has `refused` it. */
   readonly state: "open" | "approved" | "refused" | "done";
   readonly refusal?: string;
+  /** It is `refused`, but a part of it was carried out, such as some results of a list. */
+  readonly isBegun?: true;
   /** With this, the row stays until the request is carried out or a person ends it, whatever its state and time are. */
   readonly protects?: Protection;
 }

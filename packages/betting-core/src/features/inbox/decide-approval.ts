@@ -2,7 +2,16 @@
 
 import type { BookState } from "../../all-features/book-state.ts";
 import type { Declaration } from "../../all-features/declared.ts";
-import { fieldsOf, flag, label, number, oneOf, optional, word } from "../../kernel/base/bytes/layout.ts";
+import {
+  added,
+  fieldsOf,
+  flag,
+  label,
+  number,
+  oneOf,
+  optional,
+  word,
+} from "../../kernel/base/bytes/layout.ts";
 import { present } from "../../kernel/base/present.ts";
 import { invalid } from "../../kernel/base/rejected.ts";
 import type { Rejection } from "../../kernel/base/rejections.ts";
@@ -62,6 +71,8 @@ export interface DecideApproval extends Envelope, Part {
   /** The approver has read the request in the inbox, so only its latest asking counts, and only while it waits. */
   readonly fromInbox?: boolean;
   readonly refusal?: string;
+  /** With `refuse`: a part of the request was carried out; from version 10 on. */
+  readonly isBegun?: boolean;
 }
 
 export const decideApproval: Declaration<DecideApproval, { readonly changed: boolean }, false> = {
@@ -81,6 +92,7 @@ export const decideApproval: Declaration<DecideApproval, { readonly changed: boo
     fromInbox: optional(flag),
     refusal: optional(label),
     partOf,
+    isBegun: added(SINCE.givingUp, flag),
   }),
   trace: { reference: ({ askedIndex = 0 }) => askedIndex },
   keyLifetime: "hour",
@@ -96,7 +108,7 @@ export const decideApproval: Declaration<DecideApproval, { readonly changed: boo
 
 function takeStep(state: BookState, command: DecideApproval): Rejection | number {
   const { approvals, at } = state;
-  const { step, id, fingerprint, refusal } = command;
+  const { step, id, fingerprint, refusal, isBegun } = command;
   const lasting = [...approvals.entries()].filter(([, each]) => lastsAt(each, at));
   if (step === "finish") {
     const ended = lasting.filter(
@@ -116,7 +128,12 @@ function takeStep(state: BookState, command: DecideApproval): Rejection | number
       approvals.remove(place);
       return 1;
     case "refused":
-      approvals.put(place, { ...entry!, state: move, ...present("refusal", refusal) });
+      approvals.put(place, {
+        ...entry!,
+        state: move,
+        ...present("refusal", refusal),
+        ...(isBegun && { isBegun }),
+      });
       return 1;
     case "approved": {
       // An earlier asking runs under another key, so the latest must not be carried out as well. It protects until then.

@@ -9,6 +9,7 @@ import {
 } from "@quorumbook/betting-core";
 import { OUT_OF_DATE } from "@quorumbook/betting-core/internal";
 import { logTime } from "../http/route-steps.ts";
+import type { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
 import { PRICED_BY_TIME } from "../replication/book/command-gateway.ts";
 import type { SiteServices } from "../services/site-services.ts";
 import type { SubmitWatcher } from "./watch-commands.ts";
@@ -37,14 +38,22 @@ const OPENERS: ReadonlySet<CommandType> = new Set([
 export class StopByCommand implements SubmitWatcher {
   readonly #services: () => SiteServices;
   readonly #stoppedBefore = new WeakMap<Command, ReadonlySet<number>>();
-  #isCaughtUp = false;
+  /** Counts the applied commands that can have opened a market or filed a request, whichever node has sent them. */
+  #openings = 0;
+  #openingsFollowed: number | undefined;
 
-  constructor(services: () => SiteServices) {
+  constructor(machine: BettingStateMachine, services: () => SiteServices) {
     this.#services = services;
+    machine.listen({
+      onApplied: ({ command }) => {
+        if (OPENERS.has(command.type)) this.#openings++;
+      },
+      onRestored: () => this.#openings++,
+    });
   }
 
   before(command: Command): Promise<void> | undefined {
-    if (!this.#isCaughtUp && PRICED_BY_TIME.has(command.type)) return this.#catchUp();
+    if (this.#openingsFollowed !== this.#openings && PRICED_BY_TIME.has(command.type)) return this.#catchUp();
     if (!ENDERS.has(command.type)) return undefined;
     const { protections } = this.#services();
     const note = (): undefined =>
@@ -63,10 +72,14 @@ export class StopByCommand implements SubmitWatcher {
     );
   }
 
-  /** The release that filed a request may have left its markets open. So this comes before a node's first bet. */
+  /**
+   * `after` misses what a node of 2.0.0 sends, and what the end of the emergency stop reopens. So this comes before a
+   * node's first bet, and before the next one after each such command.
+   */
   #catchUp(): Promise<void> | undefined {
     const { protections } = this.#services();
-    const finish = (): undefined => void (this.#isCaughtUp = true);
+    const openings = this.#openings;
+    const finish = (): undefined => void (this.#openingsFollowed = openings);
     const working = protections.refresh();
     if (working === undefined && protections.unenforced().length === 0) return finish();
     return Promise.resolve(working)

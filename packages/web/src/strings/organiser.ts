@@ -190,6 +190,7 @@ export const organiser = {
     roundIsPlayed: (team: string, round: string, competition: string) =>
       `${team} has already played in ${round} of ${competition}.`,
     enterRound: "Enter the round that this match belongs to.",
+    moveSingly: "Nothing was moved. Move the matches of that round one by one first, and enter their round.",
     keepsRound: "A match that has a result cannot change its round, so it has to stay here.",
     moveAll: (competition: string) => `Also move the other unplayed matches of ${competition}`,
     movedReason: "It was in the wrong competition",

@@ -1,6 +1,7 @@
 // Moves matches out of a wrong competition. Their picks stay with them.
 import type { Answer, Fixture } from "@quorumbook/client";
 import { readPages } from "../../api/read-pages.ts";
+import { firstInPlayedRound, roundAfterMove } from "../../club/played-round.ts";
 import { commands } from "../../page/client.ts";
 import { organiser } from "../../strings/organiser.ts";
 import { hasResult } from "../desk/match-state.tsx";
@@ -25,42 +26,27 @@ export async function moveMatches(
   const from = new Date(Date.parse(match.startsAt) - SEASON_MS).toISOString();
   const played = await readAll({ competition: target.competition, state: "final", from });
   if (!played.ok) return played;
-  const team = teamThatHasPlayed(match, target, played.value.items);
-  if (team !== undefined)
-    return `${words.roundIsPlayed(team, target.round ?? "", target.competition)} ${hasResult(match) ? words.keepsRound : words.enterRound}`;
-  if (withOthers) {
-    const { competitionId, competition } = match;
-    const others = await readAll({
-      state: "scheduled",
-      ...(competitionId ? { competitionId } : { competition }),
-    });
-    if (!others.ok) return others;
-    for (const other of others.value.items.filter(({ id }) => id !== match.id)) {
-      const answer = await move(other, {
-        ...target,
-        round: other.round === match.round ? target.round : other.round,
-      });
-      if (typeof answer === "string" || !answer.ok) return answer;
-    }
+  const { competitionId, competition } = match;
+  const unplayed = withOthers
+    ? await readAll({ state: "scheduled", ...(competitionId ? { competitionId } : { competition }) })
+    : undefined;
+  if (unplayed?.ok === false) return unplayed;
+  const others = unplayed?.value.items.filter(({ id }) => id !== match.id) ?? [];
+  const found = firstInPlayedRound([match, ...others], target.round, played.value.items);
+  if (found !== undefined) {
+    const ownAdvice = hasResult(match) ? words.keepsRound : words.enterRound;
+    const advice = found.match.round === match.round ? ownAdvice : words.moveSingly;
+    return `${words.roundIsPlayed(found.team, found.round, target.competition)} ${advice}`;
+  }
+  for (const other of others) {
+    const answer = await move(other, { ...target, round: roundAfterMove(other, match, target.round) });
+    if (typeof answer === "string" || !answer.ok) return answer;
   }
   return await move(match, target);
 }
 
 function readAll(query: Parameters<typeof commands.fixtures>[0]) {
   return readPages((cursor) => commands.fixtures({ ...query, ...(cursor && { cursor }) }), Infinity);
-}
-
-/** The match would join a finished round, and could change its winner. The legs of a tie do share their round. */
-function teamThatHasPlayed(
-  match: Fixture,
-  { round }: Target,
-  played: readonly Fixture[],
-): string | undefined {
-  if (round === undefined || (match.stage ?? "league") !== "league") return undefined;
-  return played
-    .filter((one) => one.id !== match.id && one.round?.toLowerCase() === round.toLowerCase())
-    .flatMap(({ participants }) => participants)
-    .find((name) => match.participants.includes(name));
 }
 
 async function move(match: Fixture, { competition, round }: Target): Promise<Answer<unknown> | string> {

@@ -80,6 +80,17 @@ describe("a call-off", () => {
     expect(many! / few!).toBeLessThan(2.2);
   });
 
+  test("is undone for the first list of questions only, however many tickets were sold", () => {
+    const { book } = market({ ...FUNDED, subsidyCents: START });
+    for (let bet = 0; bet < 50; bet++) book.bet({ ...ann, stakeCents: 10 });
+    book.sell({ ...ann, priceCents: 0 });
+    book.callOff({ question });
+    const first = book.questions();
+    const reads = vi.spyOn(stateOf.get(book.core)!.bets.stake, "get");
+    expect([book.questions(), [book.findQuestion(question)]]).toEqual([first, first]);
+    expect(reads).toHaveBeenCalledTimes(0);
+  });
+
   test("leaves the sales of a game that ask has not opened", () => {
     const { book, gains } = market(null);
     const pricing = { strategy: "lmsr", virtualStake: 10_000, margin: 10_000 };

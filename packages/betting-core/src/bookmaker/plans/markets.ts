@@ -10,7 +10,7 @@ import { type GameId, SYSTEM, trusted, type UnixMillis } from "../../kernel/base
 import type { GameView } from "../../kernel/views.ts";
 import { finalFacts, namedWinner } from "../match-facts.ts";
 import { fixtureNamed, matchOf, offerCommand } from "../matches.ts";
-import { payoutsOf, singlesOn } from "../payouts.ts";
+import { payoutsOn } from "../payouts.ts";
 import type { DetailedResult, Match, MatchOffer, SettledMatch } from "../plain-values.ts";
 import type { Context, Plan } from "../plan.ts";
 import type { Question, QuestionOffer, QuestionResult, SettledQuestion } from "../question-values.ts";
@@ -162,7 +162,7 @@ function withPayouts<Result>(
     ...plan,
     result: (after, outcome) => ({
       ...plan.result(after, outcome),
-      payouts: payoutsOf(singlesOn(after.book, gamesIn(after.book))),
+      payouts: payoutsOn(after.book, gamesIn(after.book)),
     }),
   };
 }

@@ -17,9 +17,17 @@ import { SINCE } from "../base/versions.ts";
 import type { GameRecord } from "../games/game-record.ts";
 import { type BetFate, VOID } from "../games/game-result.ts";
 import { isWithdrawn, postedCashOutsOf } from "../games/standing.ts";
-import { deductionOn, gradeUnder, paidByRule, payoutRuleOf, statusUnder } from "../settlement/payout-rule.ts";
+import {
+  deductionOn,
+  gradeUnder,
+  paidByRule,
+  type PayoutRule,
+  payoutRuleOf,
+  statusUnder,
+} from "../settlement/payout-rule.ts";
 import type { KernelState } from "../state.ts";
 import type { BetDetailView, BetStatus, BetView, CashOutView, PartsSold } from "../views.ts";
+import type { SingleCashOut } from "./bet-history.ts";
 import { withCorrections } from "./corrections.ts";
 
 /** The bet as it is now. */
@@ -90,12 +98,27 @@ export function betViewUnder(state: KernelState, bet: number, fate: BetFate | nu
   const position = state.bets.outcome.get(bet);
   const rule = payoutRuleOf(gameOfBet(state, bet), fate, position);
   const status = BET_STATUSES[rule.status] as BetStatus;
-  const unsold = cashOuts.reduce((left: number, { stake }) => left - stake, placed.stake);
-  const payout = trusted<MinorUnits>(
-    cashOuts.reduce((sum, { price }) => sum + price, paidByRule(state, rule, bet, unsold)),
-  );
+  const payout = paidWithCashOuts(state, rule, bet, cashOuts);
   if (state.version < SINCE.grades || fate.type === "cashOut") return { ...view, status, payout };
   return { ...view, status, payout, grade: status === "void" ? status : gradeUnder(fate, position) };
+}
+
+/** The `payout` of the bet's view, for a pass over many bets that needs nothing else of it. */
+export function payoutOfBet(state: KernelState, bet: number): MinorUnits | null {
+  const fate = fateOf(state, bet);
+  if (fate === null) return null;
+  const rule = payoutRuleOf(gameOfBet(state, bet), fate, state.bets.outcome.get(bet));
+  return paidWithCashOuts(state, rule, bet, postedCashOutsOf(state, bet));
+}
+
+function paidWithCashOuts(
+  state: KernelState,
+  rule: PayoutRule,
+  bet: number,
+  cashOuts: readonly SingleCashOut[],
+): MinorUnits {
+  const unsold = cashOuts.reduce((left, { stake }) => left - stake, state.bets.stake.get(bet));
+  return trusted(cashOuts.reduce((sum, { price }) => sum + price, paidByRule(state, rule, bet, unsold)));
 }
 
 /** What a view says about the cash-outs that count. A bet that was sold in one piece needs no list. */

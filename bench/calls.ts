@@ -13,6 +13,7 @@ import { timeRoom } from "./calls/room.ts";
 import { Session } from "./calls/routes.ts";
 import { LARGE, PASSES, rowsOf } from "./calls/samples.ts";
 import { ServedBook } from "./calls/served-book.ts";
+import { timeSite } from "./calls/site.ts";
 import { untimedRoutes } from "./calls/untimed.ts";
 import { betAndResult, writeAll, writeLast } from "./calls/writes.ts";
 import { sized } from "./lib/brief.ts";
@@ -25,7 +26,7 @@ export interface CallsOptions {
   readonly against?: string;
 }
 
-const PARTS = ["sportsbook", "club", "backlog", "room", "library"] as const;
+const PARTS = ["sportsbook", "club", "backlog", "site", "room", "library"] as const;
 /** A node begins to check its snapshot some seconds after its start. */
 const FIRST_CALM_MS = sized(5_000, 500);
 /** The newest version of the book that the previous release can open. */
@@ -55,6 +56,16 @@ export async function benchCalls({ only = [], data, against }: CallsOptions): Pr
     if (parts.includes("backlog") && against === undefined) {
       const book = await bookIn(join(folder, `backlog-version-${version}`), "backlog", 1, version);
       rows.push(...(await ServedBook.with(programOf("main"), (served) => timeBacklog(served, book))));
+    }
+    if (parts.includes("site") && against === undefined) {
+      const time = async (scale: number): Promise<Session> => {
+        process.stderr.write(`the site at ${scale} times its size\n`);
+        const book = await bookIn(join(folder, `site-${scale}-version-${version}`), "site", scale, version);
+        return await ServedBook.with(programOf("main"), (served) => timeSite(served, book));
+      };
+      const [small, large] = [await time(1), await time(LARGE)];
+      rows.push(...rowsOf("site", small.samples, large.samples));
+      sessions.push(large);
     }
   } finally {
     if (data === undefined) await rm(folder, { recursive: true });

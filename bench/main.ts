@@ -67,7 +67,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- big-day --rate N --minutes N    the peak; default: 850 bets a second for 10 minutes
   npm run bench -- big-day --data DIR   keeps the day's book there, or uses the one that is there; --only book starts no nodes
   npm run bench -- burst --bets N --pages N --only WAY   default: 2000 bets over http and socket, 7000 pages that return; takes --against as compare does
-  npm run bench -- calls --only PART,…   some of sportsbook,club,backlog,room,library; any other word picks the reads that have it
+  npm run bench -- calls --only PART,…   some of sportsbook,club,backlog,site,room,library; any other word picks the reads that have it
   npm run bench -- calls --data DIR      keeps the books there, or uses those that are there
   npm run bench -- calls --against DIR   only reads and commands, with that built package as the peer
   npm run bench -- compare --against REVISION|DIR   this checkout ÷ that revision or checkout

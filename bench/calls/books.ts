@@ -4,7 +4,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { AMOUNT_MAX, type BookConfig, type Command, SYSTEM } from "@quorumbook/betting-core";
-import { RECOMMENDED_RULES } from "@quorumbook/betting-core/internal";
+import { RECOMMENDED_RULES, withKindDefaults } from "@quorumbook/betting-core/internal";
 import { ARCHIVE_FOLDER, ArchiveFolder } from "@quorumbook/node-server/archive";
 import { backupOfState } from "../../packages/raft-store/test/support/backup-of-state.ts";
 import { customer } from "../big-day/day.ts";
@@ -13,7 +13,7 @@ import { sized } from "../lib/brief.ts";
 import { DAY_MS, Desk } from "../years/desk.ts";
 import { Dice } from "../years/dice.ts";
 
-export type Kind = "sportsbook" | "club" | "backlog";
+export type Kind = "sportsbook" | "club" | "backlog" | "site";
 
 export interface Match {
   readonly fixtureId: number;
@@ -25,7 +25,7 @@ export interface BuiltBook {
   readonly backup: string;
   /** They are `customer(0)` and the following. The first has the same history in a book of any size. */
   readonly customers: number;
-  readonly finished: Match;
+  readonly finished: Match | undefined;
   /** These have been played, and lack their results. */
   readonly played: readonly Match[];
   /** These begin in two days or later. */
@@ -44,6 +44,8 @@ const [CUSTOMERS, BETS] = [sized(2_000, 50), sized(20_000, 400)];
 const TOP_MATCH_SHARE = 0.1;
 const MEMBERS = sized(300, 10);
 const DEPOSIT = 10_000_000;
+export const SITE = { coins: "gems", stake: 100 };
+const QUESTIONS = sized(380, 20);
 export const BACKLOG = {
   corrections: sized(1_000, 40),
   withdrawals: sized(200, 20),
@@ -63,7 +65,8 @@ export async function bookIn(folder: string, kind: Kind, scale: number, version:
         rules,
       }),
     );
-  const season = { sportsbook: playSportsbook, club: playClub, backlog: playBacklog }[kind](open, scale);
+  const play = { sportsbook: playSportsbook, club: playClub, backlog: playBacklog, site: playSite }[kind];
+  const season = play(open, scale);
   const [{ book }, backup] = [season.desk, join(folder, "book.backup")];
   await pipeline(backupOfState(book, book.snapshot().encode()), createWriteStream(backup));
   const built: BuiltBook = { kind, backup, customers: season.customers, ...season.matches() };
@@ -172,6 +175,33 @@ function playClub(open: Open, scale: number): Season {
   return season;
 }
 
+/** Questions with moving odds in ten competitions. The first stays open, and a tenth of all bets were cashed out on it. */
+function playSite(open: Open, scale: number): Season {
+  const season = open(1, withKindDefaults({ site: SITE }));
+  const { dice } = season;
+  while (season.customers < CUSTOMERS * scale) {
+    const userId = customer(season.customers++);
+    season.accept({ type: "setSiteUser", userId, action: "signIn", name: `Fan ${userId}` });
+    season.accept({ type: "enterPayment", userId, kind: "deposit", amount: DEPOSIT, reference: userId });
+  }
+  const question = { type: "createGame", question: "Who wins?", category: "real", isQuestion: true };
+  for (let gameId = 1; gameId <= QUESTIONS * scale; gameId++) {
+    const names = { ref: `question-${gameId}`, competition: `Cup ${gameId % 10}` };
+    season.accept({ ...question, ...names, outcomes: ["Yes", "No"], pricing: {} });
+    for (let bet = 0; bet < (gameId === 1 ? BETS * scale * TOP_MATCH_SHARE : BETS / QUESTIONS); bet++) {
+      const order = { actor: season.anyOther(), accept: "any" };
+      const pick = { gameId, outcome: `opt${1 + dice.below(2)}`, stake: SITE.stake, odds: 10_100 };
+      const placed = season.accept({ type: "placeBet", ...order, ...pick }) as { bet: { id: number } };
+      if (gameId === 1) season.accept({ type: "cashOut", ...order, betId: placed.bet.id, price: 1 });
+    }
+    if (gameId === 1) continue;
+    season.accept({ type: "closeGame", gameId });
+    season.accept({ type: "settleGame", gameId, winner: "opt1" });
+  }
+  season.desk.tick();
+  return season;
+}
+
 /** The book while it is being built. */
 class Season {
   readonly desk: Desk;
@@ -275,9 +305,9 @@ class Season {
     const left = this.offered.filter((match) => !this.#finished.has(match));
     const firstTen = (list: readonly Match[]): Match[] =>
       list.slice(0, 10).map(({ fixtureId, gameIds }) => ({ fixtureId, gameIds }));
-    const { round } = [...this.#finished].at(-1)!;
+    const round = [...this.#finished].at(-1)?.round;
     return {
-      finished: firstTen(this.offered.filter((match) => match.round === round))[0]!,
+      finished: firstTen(this.offered.filter((match) => match.round === round))[0],
       played: firstTen(left.filter(({ startsAt }) => startsAt < Date.now())),
       coming: firstTen(left.filter(({ startsAt }) => startsAt > Date.now() + 2 * DAY_MS)),
     };

@@ -63,7 +63,7 @@ export async function runCommands(
     join(served.folder, "matches.csv"),
     ["date,time,competition,home,away,odds_home,odds_draw,odds_away", ...rows].join("\n"),
   );
-  for (const command of kind === "backlog" ? [] : COMMANDS[kind]) {
+  for (const command of kind === "club" ? COMMANDS.club : COMMANDS.sportsbook) {
     if (only?.some((text) => command.includes(text)) === false) continue;
     const words = command.split(" ").map((word) => String(values[word] ?? word));
     samples.add(`quorumbook ${command}`, "warm", await served.command(words, admin.token!));

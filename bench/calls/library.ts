@@ -134,6 +134,9 @@ async function timeWay(way: Way, name: string, { from, withDeposits }: Saved): P
   phase = "write";
   await call("sell of a position", { customer: BOT, question: top, pick: "Yes", priceCents: 0 });
   await call("settle of the top question", { question: top, answer: "Yes" });
+  await call("settle again with shares", { question: top, answer: { Yes: 0.3, No: 0.7 }, reason: "Unclear" });
+  await call("callOff of the top question", { question: top, reason: "Unclear" });
+  for (const pass of ["first", "again"]) await call(`findQuestion called off, ${pass}`, top);
   await call("settle of the top match", { match: "match-0", score: [1, 0] });
   for (const match of await book.matches({ status: "open" })) await book.callOff({ match });
   for (const question of await book.questions({ status: "open" })) await book.callOff({ question });
@@ -156,6 +159,7 @@ async function readAll(call: Call, question: string): Promise<void> {
     for (const status of ["open", "calledOff"]) await call(`${list} of 20 ${status}`, { status, limit: 20 });
   await call("leaderboard of 10", { limit: 10 });
   await call("leaderboard");
+  await call("customers of 20", { limit: 20 });
   await call("changes", { limit: 100 });
   for (const method of ["account", "history", "bets", "positions"]) await call(method, ANN);
   const page = await call("bets of 20", BOT, { limit: 20 });
@@ -183,6 +187,7 @@ async function writeAll(call: Call, top: string, pass: number): Promise<void> {
   await call("combine", { ...order, picks: [match, "match-0"].map((one) => ({ match: one, pick: "home" })) });
   await call("salePrice", { customer, bet });
   await call("sell", { customer, bet });
+  await call("sell of all answers", { customer, question: top, priceCents: 0 });
   await call("bet on a match", { ...order, match, pick: "away" });
   await call("extendBetting", { question, closesAt: "2100-01-01T00:00Z" });
   await call("closeBetting", { match });

@@ -37,7 +37,7 @@ export async function readAll(
   const day = (ago: number): string => new Date(Date.now() - ago * DAY_MS).toISOString();
   const ids: readonly (readonly [RegExp, string | number | undefined])[] = [
     [/\/(?:users|members|winners)\/\{/, customer(0)],
-    [/\/fixtures\/\{id\}\/picks/, finished.fixtureId],
+    [/\/fixtures\/\{id\}\/picks/, finished?.fixtureId],
     [/\/fixtures\/\{/, top?.fixtureId],
     [/\/games\/\{/, top?.gameIds[0]],
     [/\/bets\/\{/, subjects.betId],
@@ -49,12 +49,13 @@ export async function readAll(
   const ofMonth = `timeZone=UTC&index=${subjects.index}`;
   // Each is a call of its own, as the pages make them. An empty text is the call without a query.
   const queries: Readonly<Record<string, readonly string[]>> = {
-    "/api/games": ["", "status=open", "q=nowhere"],
+    "/api/games": ["", "status=open", "q=nowhere", "competition=League+1"],
     "/api/games/{id}/odds": ["stake=1000"],
     "/api/fixtures": ["", "state=scheduled", "q=nowhere"],
     "/api/teams": ["", "q=nowhere"],
     "/api/admin/fixtures": ["", "lacking=true"],
     "/api/admin/fixtures/{id}/positions": [`from=${day(1)}`],
+    "/api/admin/stops": ["", "cause=staff"],
     "/api/admin/bets": ["", "status=void", `userId=${customer(0)}`],
     "/api/admin/multiples": ["", "status=open", `userId=${customer(0)}`],
     "/api/admin/payments": ["", "state=requested"],
@@ -65,6 +66,7 @@ export async function readAll(
     "/api/admin/missing-picks": [`members=${customer(0)}`],
     "/api/admin/months/{month}/journal": [ofMonth],
     "/api/admin/months/{month}/bets": [ofMonth],
+    "/api/table": ["", "competition=League+1"],
     "/api/points/standings": ["limit=20"],
     "/api/auth/users": ["", "q=nowhere", `q=${usernameOf(0)}`, "staff=true"],
   };

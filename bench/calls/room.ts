@@ -17,10 +17,11 @@ export async function timeRoom(scale: number): Promise<Session> {
       token: (await session.call("POST /api/auth/room/host", { body: { key } }))?.accessToken,
     };
     const invitation = (await session.call("PUT /api/auth/room/code", { body: { open: true } }))?.code;
-    const guests: Caller[] = [];
+    const [guests, userIds]: [Caller[], string[]] = [[], []];
     while (guests.length < GUESTS * scale) {
       const body = { invitation, shownName: `Guest ${guests.length}` };
       const { user } = (await session.call("POST /api/auth/room/join", { body })) ?? {};
+      userIds.push(user?.id);
       const again = { as: { cookie: session.cookie ?? "" }, body: { username: user?.username } };
       guests.push({ token: (await session.call("POST /api/auth/room/return", again))?.accessToken });
     }
@@ -35,12 +36,17 @@ export async function timeRoom(scale: number): Promise<Session> {
       }
       for (const action of ["close", "settle"]) await session.call(`POST /api/games/{id}/${action}`, { id });
       await session.call("POST /api/room/refill", { as: guests[pass]!, body: {} });
+      const removed = userIds.at(-1 - pass)!;
+      await session.call("PATCH /api/auth/users/{id}", { id: removed, body: { disabled: true } });
       for (const phase of ["after a write", "warm"] as const) {
         session.phase = phase;
         await session.call("GET /api/room", { as: guests[0]! });
         await session.call("GET /api/auth/room/code");
         await session.call("GET /api/auth/room/removed");
       }
+      session.phase = "write";
+      const back = { id: removed, body: { disabled: false } };
+      await session.call("PATCH /api/auth/users/{id}", back, "PATCH /api/auth/users/{id}?let back in");
     }
     return session;
   });

@@ -15,7 +15,7 @@ import { customer } from "../big-day/day.ts";
 import { sized } from "../lib/brief.ts";
 import { programOf } from "../lib/program-of.ts";
 import { PASSWORD } from "../lib/started-book.ts";
-import type { BuiltBook } from "./books.ts";
+import { type BuiltBook, SITE } from "./books.ts";
 import type { Usage } from "./meter.ts";
 import type { Sample } from "./samples.ts";
 
@@ -71,7 +71,7 @@ export class ServedBook {
   }
 
   /** Gives it that book, an admin and the users. */
-  async restore({ backup, customers }: BuiltBook): Promise<void> {
+  async restore({ kind, backup, customers }: BuiltBook): Promise<void> {
     this.#env = { ...this.#env, ...SETTINGS };
     // A peer's command may lack these options.
     await this.#run(
@@ -79,10 +79,17 @@ export class ServedBook {
       {},
       programOf("main"),
     );
+    // A site has no logins, and ends the hold itself.
+    if (kind === "site") return;
     // With this note, the book would begin with its markets suspended and its withdrawals held.
     await rm(join(this.folder, "data/node1/restore-note.json"), { force: true });
     await this.#run(["create-admin", "admin"], { QUORUMBOOK_PASSWORD: PASSWORD });
     this.#addUsers(customers * USERS_PER_CUSTOMER);
+  }
+
+  /** Gives a site's book a new key. */
+  async siteKey(): Promise<string> {
+    return (await this.#run(["site-key"], { QUORUMBOOK_RULES: JSON.stringify({ site: SITE }) })).trim();
   }
 
   /** @returns what it has printed */

@@ -31,8 +31,13 @@ const UNTIMED = {
 /** Each other route that no book has answered, with its refusal. */
 export function untimedRoutes(sessions: readonly Session[]): string[] {
   const routeOf = (call: string): string => call.replace(/\?.*/, "");
-  const timed = sessions.flatMap(({ samples }) => [...samples.calls.keys()].map(routeOf));
+  const timed = sessions.flatMap(({ samples }) =>
+    [...samples.calls.keys()].flatMap((call) => [call, routeOf(call)]),
+  );
   const refusals = new Map(sessions.toReversed().flatMap((session) => [...session.refusals]));
-  const left = new Set(ROUTES.keys()).difference(new Set([...timed, ...Object.values(UNTIMED).flat()]));
+  // A label after "?" names a variant of its route, which needs its own time.
+  const variants = [...refusals.keys()].filter((call) => call.includes("?"));
+  const all = new Set([...ROUTES.keys(), ...variants]);
+  const left = all.difference(new Set([...timed, ...Object.values(UNTIMED).flat()]));
   return Array.from(left, (route) => `${route}: ${refusals.get(route) ?? "not called"}`);
 }

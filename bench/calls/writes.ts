@@ -81,6 +81,8 @@ export async function writeLast(session: Session, { kind, coming }: BuiltBook): 
   await call("POST /api/admin/archive/forget");
   await call("POST /api/admin/emergency-stop");
   session.samples.add("the markets show the emergency stop", "write", await session.served.calm());
+  for (const list of ["stops", "emergency-stop"])
+    await call(`GET /api/admin/${list}`, {}, `GET /api/admin/${list}?during the emergency stop`);
   await call("POST /api/admin/emergency-stop/end", { body: { seenIndex: Number.MAX_SAFE_INTEGER } });
   session.samples.add("the markets open after the emergency stop", "write", await session.served.calm());
 }
@@ -113,10 +115,11 @@ async function bet({ call, id, as, top, other }: Pass): Promise<void> {
 async function pay({ call, id: userId, as, number }: Pass): Promise<void> {
   const request = async (list: string): Promise<Json> => (await call(`POST /api/${list}`, { as }))?.payment;
   const reference = (name: string) => ({ reference: `${name}-${number}` });
-  await call("POST /api/admin/payments/{id}/confirm", {
-    id: (await request("deposits"))?.id,
-    body: reference("in"),
-  });
+  const confirm = "POST /api/admin/payments/{id}/confirm";
+  const deposit = (await request("deposits"))?.id;
+  await call(confirm, { id: deposit, body: reference("in") });
+  const row = { ...reference("row"), sameTransfer: true };
+  await call(confirm, { id: deposit, body: row }, `${confirm}?sameTransfer`);
   await call("POST /api/admin/payments/{id}/fail", { id: (await request("deposits"))?.id });
   await call("POST /api/payments/{id}/cancel", { id: (await request("deposits"))?.id, as });
   await call("PUT /api/auth/destination", {
@@ -206,6 +209,8 @@ async function runMatch({ call, top, number }: Pass): Promise<void> {
     await call(`POST /api/fixtures/{id}/${action}`, { id: top.fixtureId });
   const { fixtureId: id, gameIds } = await put(match);
   await call("PATCH /api/fixtures/{id}", { id });
+  const move = { id, body: { competition: "League 1" } };
+  await call("PATCH /api/fixtures/{id}", move, "PATCH /api/fixtures/{id}?competition");
   for (const part of ["limit", "model"]) await call(`PUT /api/fixtures/{id}/${part}`, { id });
   await call("DELETE /api/games/{id}/prices", { id: gameIds?.[0] });
   for (const part of ["control", "live"]) await call(`PUT /api/fixtures/{id}/${part}`, { id });
@@ -261,6 +266,8 @@ async function playInClub(pass: Pass, due: Match): Promise<void> {
   const { call, id, as, top, number } = pass;
   await call("POST /api/fixtures/{id}/pick", { id: top.fixtureId, as, body: { score: [2, number] } });
   await call("POST /api/fixtures/{id}/joker", { id: top.fixtureId, as, body: { joker: true } });
+  const move = { id: pass.other.fixtureId, body: { competition: "Cup" } };
+  await call("PATCH /api/fixtures/{id}", move, "PATCH /api/fixtures/{id}?competition");
   await call("POST /api/allowance", { as });
   const drawn = await call("POST /api/games", { body: { category: "virtual" } });
   await call("POST /api/games/{id}/draw", { id: drawn?.id });

@@ -38,7 +38,8 @@ export async function importMatch(
   const doubt = known && doubtOfFirstStart(fixture.startsAt, known, context.name);
   if (known !== undefined && doubt !== undefined) {
     const disputes = disputeOf(context.name, known, fixture.startsAt);
-    const text = JSON.stringify(disputes);
+    // A book of version 9 refuses a dispute, so the feed sends it again after the upgrade.
+    const text = JSON.stringify([disputes, context.rules.version]);
     if (text !== followed.imported) await sendDisputes(context.commands, disputes);
     followed.imported = text;
     return { waiting: doubt };

@@ -201,6 +201,16 @@ it("a late copy of a refused approval does nothing, and its answer outlasts the 
   expect(await s.giveUp(BANKROLL, KEY, 0, BOB)).toEqual({ status: "rejected" });
 });
 
+it("a refused approval that is sent again has no outcome until that attempt has ended", async () => {
+  const s = await newScene({ secondPerson: GUARDED_ACTIONS });
+  const { id, submit } = await interruptedApproval(s);
+  await submit({ actor: SYSTEM, step: "refuse", refusal: "It is frozen." });
+  await submit({ actor: "bob", step: "approve", askedIndex: id, partOf: KEY });
+  expect(await s.giveUp(BANKROLL, KEY, 0, BOB)).toEqual({ status: "waiting" });
+  await submit({ actor: SYSTEM, step: "refuse", refusal: "It is frozen." });
+  expect(await s.giveUp(BANKROLL, KEY, 0, BOB)).toEqual({ status: "rejected" });
+});
+
 it.each([
   [1, "begun"],
   [0, "rejected"],

@@ -137,9 +137,10 @@ function takeStep(state: BookState, command: DecideApproval): Rejection | number
       return 1;
     case "approved": {
       // An earlier asking runs under another key, so the latest must not be carried out as well. It protects until then.
-      const { request, protects, askedIndex } = entry!;
-      const superseded = { ...done(state, entry!), ...(protects && { request, protects }) };
-      approvals.put(place, command.askedIndex === askedIndex ? { ...entry!, state: move } : superseded);
+      const { refusal: _earlier, ...asked } = entry!;
+      const { request, protects, askedIndex } = asked;
+      const superseded = { ...done(state, asked), ...(protects && { request, protects }) };
+      approvals.put(place, command.askedIndex === askedIndex ? { ...asked, state: move } : superseded);
       return 1;
     }
     case "request_gone":
@@ -157,7 +158,11 @@ function moveOf(
   { step, fromInbox, askedIndex }: DecideApproval,
 ): Move | undefined {
   const standing = standingOf(state, entry, step);
-  if (step !== "approve" || fromInbox !== true) return MOVES[standing][step];
+  if (step !== "approve") return MOVES[standing][step];
+  // The cause of a refusal can pass, as a freeze does. So a repeated approval may work, and has no outcome yet.
+  const isTriedAgain =
+    standing === "refused" && askedIndex === entry?.askedIndex && state.version >= SINCE.givingUp;
+  if (fromInbox !== true) return isTriedAgain ? "approved" : MOVES[standing].approve;
   const isWaiting = standing === "open" || standing === "approved";
   return isWaiting && askedIndex !== entry?.askedIndex ? "request_replaced" : MOVES[standing].press;
 }

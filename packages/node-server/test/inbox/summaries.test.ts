@@ -1,6 +1,6 @@
 // @module-tag feature
 // A summary says what its approval then does, and a request or a proposal protects only what it concerns.
-import { gameId, minorUnits, type UserId } from "@quorumbook/betting-core";
+import { gameId, minorUnits, SYSTEM, type UserId } from "@quorumbook/betting-core";
 import { newFolder } from "@quorumbook/test-support";
 import { expect, it, onTestFinished } from "vitest";
 import { SUMMARY_ROUTES, type WaitingRequest } from "../../src/features/inbox/contract.ts";
@@ -475,6 +475,19 @@ it.each(["admin/bets/1/void", "fixtures/1/start", "fixtures/1/void-bets"])(
     );
   },
 );
+
+it("the release of one of two holds says which one remains", async () => {
+  const { node, summary, both, withdraw } = await start(10);
+  const paymentId = await withdraw("cy", 1_000);
+  for (const cause of ["disabled", "gift"] as const)
+    await node.node.services.gateway.submit({ type: "holdPayment", actor: SYSTEM, paymentId, cause });
+  const path = `/api/admin/payments/${paymentId}/release`;
+  const notes = async (body: object) => String((await summary(path, { reason, ...body })).notes);
+  expect(await notes({})).toMatch(/It then stays on hold\. .* welcome gift\.$/);
+  expect(await notes({ heldFor: "gift" })).toMatch(/It then stays on hold\. .* was disabled/);
+  await both(path, { reason });
+  expect(await notes({})).toContain("may then be sent");
+});
 
 it.each([10, 9])(
   "at version %i, an admin declines all of one author, after seeing what that frees",

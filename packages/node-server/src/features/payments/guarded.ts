@@ -1,6 +1,6 @@
 // The routes in `contract.ts` that can need a second admin.
 import { amount as someAmount, type UserId } from "@quorumbook/betting-core";
-import { breachOfDeposit } from "@quorumbook/betting-core/internal";
+import { breachOfDeposit, HOLD_TEXTS } from "@quorumbook/betting-core/internal";
 import type { Movement } from "@quorumbook/sources/statement-tables";
 import { refused } from "../../http/route-steps.ts";
 import type { Draft, GuardedRoutes, Scene } from "../approvals/guarded.ts";
@@ -155,10 +155,16 @@ export const GUARDED_PAYMENTS: GuardedRoutes<typeof PAYMENT_ROUTES> = {
       tryCommand(scene, "releasePayment", { paymentId: params.id, reason }),
     stops: null,
     holds: null,
-    summary: ({ params }, scene) =>
-      aboutPayment(scene, params.id, "Release a withdrawal", ({ amount }) => ({
-        notes: [`${scene.money(amount)} may then be sent to the customer.`],
-      })),
+    summary: ({ params, body: { heldFor } }, scene) =>
+      aboutPayment(scene, params.id, "Release a withdrawal", ({ amount, holds = [] }) => {
+        const lasting = holds.filter(({ cause }) => cause !== (heldFor ?? holds[0]?.cause));
+        return {
+          notes:
+            lasting.length === 0
+              ? [`${scene.money(amount)} may then be sent to the customer.`]
+              : lasting.map(({ cause }) => `It then stays on hold. ${HOLD_TEXTS[cause]}`),
+        };
+      }),
   },
 };
 

@@ -12,7 +12,7 @@ import type { Services } from "../services.ts";
 import { SITE_ROUTES, type SiteBody } from "./contract.ts";
 import { pictureTypeOf, readLogo } from "./logo.ts";
 import { longColour, readableColour } from "./readable-colour.ts";
-import type { PageChange, Site, SiteChange, SiteStore } from "./site.ts";
+import type { PageChange, Site, SiteChange } from "./site.ts";
 
 export function siteRoutes(app: App, services: Services): void {
   const { site, accounts, registration, outbox, provider, room } = services;
@@ -23,7 +23,6 @@ export function siteRoutes(app: App, services: Services): void {
     oidc: provider === undefined ? null : { label: provider.label },
     ...(room !== undefined && { room: true }),
   });
-  let lastSave = Promise.resolve(false);
 
   serve(app, SITE_ROUTES, {
     "GET /api/auth/site": async (request, reply) => {
@@ -34,16 +33,13 @@ export function siteRoutes(app: App, services: Services): void {
 
     "PUT /api/auth/site": async (request) => {
       const by = byCaller(request, accounts.clock);
-      const save = async (): Promise<boolean> => {
-        const now = await site.read();
+      const { ifUnchanged: seen } = request.body;
+      const isChanged = await site.change((now, pageText) => {
         const change = changeOf(request.body, now);
-        const { ifUnchanged: seen } = request.body;
-        if (seen !== undefined) refuseChanged(seen, await asSeen(site, now, seen), asWanted(change));
-        return await site.change(change, by);
-      };
-      // Saves take turns, so that none comes between another one's comparison and its change.
-      lastSave = lastSave.then(save, save);
-      if (await lastSave) logAudit(request, { action: "site_changed", userId: by.actor });
+        if (seen !== undefined) refuseChanged(seen, asSeen(now, pageText, seen), asWanted(change));
+        return change;
+      }, by);
+      if (isChanged) logAudit(request, { action: "site_changed", userId: by.actor });
       return await answer();
     },
 
@@ -65,9 +61,9 @@ export function siteRoutes(app: App, services: Services): void {
 }
 
 /** The site as `ifUnchanged` names it, with the texts of the pages that it names. */
-async function asSeen(store: SiteStore, site: Site, seen: Seen): Promise<object> {
+function asSeen(site: Site, pageText: (slug: string) => string, seen: Seen): object {
   const named = site.pages.filter(({ slug }) => `pageTexts.${slug}` in seen);
-  const texts = await Promise.all(named.map(async ({ slug }) => [slug, await store.pageText(slug)]));
+  const texts = named.map(({ slug }) => [slug, pageText(slug)] as const);
   return { dismissedAdvice: [], ...site, ...withColours(site), pageTexts: Object.fromEntries(texts) };
 }
 

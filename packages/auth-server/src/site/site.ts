@@ -57,8 +57,14 @@ export interface SiteStore {
   read(): Promise<Site>;
   picture(): Promise<Buffer | undefined>;
   pageText(slug: string): Promise<string>;
-  /** @returns whether anything has changed. Only that is written to the access log */
-  change(change: SiteChange, by: Attribution & { readonly actor: UserId }): Promise<boolean>;
+  /**
+   * @param decide sees the site inside the transaction, so no other server's change comes between. It may run again
+   * @returns whether anything has changed. Only that is written to the access log
+   */
+  change(
+    decide: (now: Site, pageText: (slug: string) => string) => SiteChange,
+    by: Attribution & { readonly actor: UserId },
+  ): Promise<boolean>;
 }
 
 const UNSET = {
@@ -82,17 +88,19 @@ const PAGE_TEXT = "page:";
 
 export function sqlSiteStore(database: SqlDatabase, defaults: SiteDefaults): SiteStore {
   const rows = database.queries.selectFrom("site").selectAll();
+  const readIn = async (queries: SqlDatabase["queries"]): Promise<Site> => {
+    const stored = await queries
+      .selectFrom("site")
+      .selectAll()
+      .where("field", "not in", [PICTURE, LOSS_ACCEPTED, BOOK_GUARDS, ...BASELINE_FIELDS])
+      .where("field", "not like", `${PAGE_TEXT}%`)
+      .where("field", "not like", `${COMPETITION_ROWS}%`)
+      .execute();
+    const fields = stored.map(({ field, content }) => [field, JSON.parse(content) as unknown] as const);
+    return { ...UNSET, ...defaults, ...Object.fromEntries(fields) };
+  };
   return {
-    read: () =>
-      guarded(database, async () => {
-        const stored = await rows
-          .where("field", "not in", [PICTURE, LOSS_ACCEPTED, BOOK_GUARDS, ...BASELINE_FIELDS])
-          .where("field", "not like", `${PAGE_TEXT}%`)
-          .where("field", "not like", `${COMPETITION_ROWS}%`)
-          .execute();
-        const fields = stored.map(({ field, content }) => [field, JSON.parse(content) as unknown] as const);
-        return { ...UNSET, ...defaults, ...Object.fromEntries(fields) };
-      }),
+    read: () => guarded(database, () => readIn(database.queries)),
 
     picture: () =>
       guarded(database, async () => {
@@ -106,10 +114,21 @@ export function sqlSiteStore(database: SqlDatabase, defaults: SiteDefaults): Sit
         return row ? (JSON.parse(row.content) as string) : "";
       }),
 
-    change: ({ logo, pages, ...texts }, by) =>
+    change: (decide, by) =>
       inTransaction(database, async (trx) => {
+        // An unset field has no row to lock, but there is always an admin. SQLite has only one writer anyway.
+        if (database.kind === "mysql")
+          await trx
+            .selectFrom("users")
+            .select("id")
+            .where("role", "=", "admin")
+            .orderBy("id")
+            .forUpdate()
+            .execute();
         const stored = await trx.selectFrom("site").selectAll().execute();
         const contents = new Map(stored.map(({ field, content }) => [field, content]));
+        const pageText = (slug: string) => JSON.parse(contents.get(textField(slug)) ?? '""') as string;
+        const { logo, pages, ...texts } = decide(await readIn(trx), pageText);
         const named = {
           ...texts,
           ...(logo !== undefined && logoFields(logo)),

@@ -9,6 +9,8 @@ import { Authority } from "../../../raft-store/test/integration/certificates.ts"
 import { readConfig } from "../../src/config.ts";
 import { StoreError } from "../../src/errors.ts";
 import { createAuthServer } from "../../src/serve.ts";
+import type { User } from "../../src/contract/user.ts";
+import { sqlSiteStore } from "../../src/site/site.ts";
 import { guarded, inTransaction } from "../../src/storage/guard.ts";
 import { migrate, migrationsOf } from "../../src/storage/migrate.ts";
 import { openMysqlDatabase } from "../../src/storage/mysql-database.ts";
@@ -91,6 +93,19 @@ describe.skipIf(!isInstalled).each(PRODUCTS)(`on %s (needs: ${HOW_TO_INSTALL})`,
   shownNamesContract(openWithoutTables);
   marksContract(openWithoutTables);
   newsContract(openWithoutTables);
+
+  it("lets each of several saves of the site see the earlier ones, also of a field that was not set", async () => {
+    const database = await openEmpty();
+    const users = sqlUserRepository(database);
+    const ann = { username: "ann", passwordHash: "h", createdAt: START };
+    const { id } = (await users.admit(ann, { shownName: null })) as User;
+    const by = { actor: id, at: START };
+    await users.update(id, { role: "admin" }, by);
+    const site = sqlSiteStore(database, { name: "Quorumbook", showNames: false });
+    const save = () => site.change(({ payText }) => ({ payText: `${payText ?? ""}x` }), by);
+    await Promise.all([save(), save(), save(), save()]);
+    expect((await site.read()).payText).toBe("xxxx");
+  });
 
   if (product === "MySQL")
     it("signs in without TLS after MySQL has emptied its cache, by a fetched key or by the named one alone", async () => {

@@ -9,6 +9,7 @@ import { termsOfPerson } from "../features/customers/terms.ts";
 import { refuseChosenResult } from "../features/draws/hooks.ts";
 import { noteClosing } from "../features/draws/note-closing.ts";
 import { openDraw, refuseDraw } from "../features/draws/open-draw.ts";
+import { refuseOvertaken } from "../features/edits/based-on.ts";
 import { keepProposals } from "../features/feeds/kept-proposals.ts";
 import type { DecisionHooks } from "../features/fixtures/decision-hooks.ts";
 import { awaitsStop } from "../features/fixtures/holds.ts";
@@ -116,7 +117,7 @@ export const HOOKS: Hooks<BookState, Command> = {
   gameGraded: [queueLegs, followGradeInRisk, forgetStops],
   questionDecided: [followCallOff, returnSubsidy],
 
-  turnAway: [repeatOfSetAside, refuseArchived],
+  turnAway: [repeatOfSetAside, refuseArchived, refuseOvertaken],
   findRequest: [findQuestionKey],
   holdBack: [holdBackFrozen],
   commandTaken: [addToHistory],

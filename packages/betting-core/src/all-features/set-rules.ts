@@ -19,9 +19,10 @@ import { firstCashierRules } from "./kind-defaults.ts";
 import { type Rules, RULES, type RulesChange, rulesFault, type RulesView, rulesView } from "./rules.ts";
 import { followOddsRules } from "../features/stopping/stop-sweeps.ts";
 import { siteChangeFault } from "../features/site-book/rules.ts";
+import { type BasedOn, basedOn } from "../features/edits/based-on.ts";
 
 /** Replaces the rules that it names, for what comes later. */
-export interface SetRules extends Envelope, Omit<RulesChange, "currency"> {
+export interface SetRules extends Envelope, BasedOn, Omit<RulesChange, "currency"> {
   readonly type: "setRules";
   readonly reason: string;
   /**
@@ -61,6 +62,7 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
         bankroll: optional(number),
       }),
     ),
+    basedOn,
   }) as Layout<unknown> as Layout<Body<SetRules>>,
   request: ({ kind: _kind, ...request }) => request,
   keyLifetime: "day",

@@ -1,6 +1,6 @@
 // @module-tag feature
 // Two admins work at once: on results, on requests that the book would refuse, on one statement, and on the same settings.
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { WaitingRequest } from "../../src/features/inbox/contract.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { type Call, expectProblem, freshKey, startMemoryNode } from "../support/memory-node.ts";
@@ -317,6 +317,56 @@ describe("a save with `ifUnchanged`", () => {
     });
     expect(book().rules().risk).toEqual({ ...risk, dayMax: 6_000, matchMax: 8_000 });
     expectProblem(await put({ stakeMin: 5, ifUnchanged: { stakeMinn: 1 }, reason }), 400, "invalid_request");
+  });
+
+  const inHours = (hours: number) => new Date(Date.UTC(2100, 0, 1, hours)).toISOString();
+  const MATCH = { ref: "m", competition: "Cup", participants: ["A", "B"], startsAt: inHours(0) };
+  const markets = [{ type: "1x2", pricing: { odds: [2, 3.5, 4] } }];
+  const lower = (name: string) => (step: number) => ({ [name]: 900 - step * 100, reason });
+  it.each<[string, string, string, (step: number) => object]>([
+    ["PUT", "/api/admin/rules", "shareBp", lower("shareBp")],
+    ["PUT", "/api/admin/users/cy/terms", "stakeMax", lower("stakeMax")],
+    ["PUT", "/api/admin/winners/cy/terms", "stakeMax", lower("stakeMax")],
+    ["PUT", "/api/fixtures/1/limit", "marginMax", (step) => ({ marginMax: 9e6 - step, reason })],
+    ["POST", "/api/games/2/reschedule", "startsAt", (step) => ({ startsAt: inHours(step), reason })],
+    ["POST", "/api/games/2/description", "text", (step) => ({ text: `Text ${step}` })],
+    ["PATCH", "/api/teams/1", "shortName", (step) => ({ shortName: `A${step}` })],
+    ["POST", "/api/fixtures", "round", (step) => ({ fixtures: [{ ...MATCH, round: `R${step}` }] })],
+  ])("%s %s is refused if another node's save overtakes it", async (method, path, field, bodyOf) => {
+    const { node, send } = await start(false);
+    await send("POST", "/api/fixtures", { fixtures: [{ ...MATCH, markets }] });
+    await send("POST", "/api/games", { question: "Rain?", outcomes: ["Yes", "No"] });
+    const valueOf = (step: number): unknown => {
+      const body = bodyOf(step) as { fixtures?: object[] };
+      return Reflect.get(body.fixtures?.[0] ?? body, field);
+    };
+    const saved = await send(method, path, bodyOf(1));
+    expect(saved.status, saved.text).toBe(200);
+    const { gateway } = node.node.services;
+    vi.spyOn(gateway, "submit").mockImplementationOnce(async (command, deadline) => {
+      // A node's own saves with `ifUnchanged` take turns, so the other one has none, or goes straight to the book.
+      if (field === "round") await gateway.submit({ ...command, round: "R2", key: freshKey() } as never);
+      else await send(method, path, bodyOf(2), BOB);
+      return await gateway.submit(command, deadline);
+    });
+    const answer = await send(method, path, { ...bodyOf(3), ifUnchanged: { [field]: valueOf(1) } });
+    expect(answer.body).toMatchObject({ code: "changed_meanwhile", fields: [{ now: valueOf(2) }] });
+  });
+
+  it("keeps the other field of a save that overtakes it, and is still done only once", async () => {
+    const { node, send, book } = await start(false);
+    await send("PUT", "/api/admin/rules", { risk, reason });
+    const { gateway } = node.node.services;
+    vi.spyOn(gateway, "submit").mockImplementationOnce(async (command, deadline) => {
+      await send("PUT", "/api/admin/rules", { risk: { ...risk, matchMax: 8_000 }, reason }, BOB);
+      return await gateway.submit(command, deadline);
+    });
+    const save = () =>
+      node.call("PUT", "/api/admin/rules", { ...ANN, body: saving("dayMax", 6_000), key: "the-same-key" });
+    const [first, again] = [await save(), await save()];
+    expect([first.status, again.status]).toEqual([200, 200]);
+    expect(again.headers["book-command-index"]).toBe(first.headers["book-command-index"]);
+    expect(book().rules().risk).toEqual({ ...risk, dayMax: 6_000, matchMax: 8_000 });
   });
 
   it("is never refused when it is retried", async () => {

@@ -19,12 +19,13 @@ import type { Envelope } from "../../kernel/base/values.ts";
 import { isIntegerIn } from "../../kernel/pricing/parameters.ts";
 import type { AuditFacts } from "../../kernel/views.ts";
 import type { CustomerTerms } from "./terms.ts";
+import { type BasedOn, basedOn } from "../edits/based-on.ts";
 
 /**
  * Replaces a customer's terms. A command without `verified` leaves that as it is, and one with nothing but `verified`
  * leaves the others.
  */
-export interface SetTerms extends Envelope, CustomerTerms {
+export interface SetTerms extends Envelope, BasedOn, CustomerTerms {
   readonly type: "setTerms";
   readonly userId: UserId;
   readonly reason: string;
@@ -43,6 +44,7 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
     reason,
     verified: added(3, flag),
     onlyStricter: added(3, flag),
+    basedOn,
   }),
   keyLifetime: "day",
   isLeaf: true,

@@ -10,13 +10,14 @@ import type { Envelope } from "../../kernel/base/values.ts";
 import { SINCE } from "../../kernel/base/versions.ts";
 import type { GameRecord } from "../../kernel/games/game-record.ts";
 import type { DescriptionPart } from "./descriptions-table.ts";
+import { type BasedOn, basedOn } from "../edits/based-on.ts";
 
 /** The most characters of a description's first text, and of all its additions together. */
 export const DESCRIPTION_MAX = 2_000;
 export const ADDITIONS_MAX = 10;
 
 /** Replaces a game's description. An empty text removes it. */
-export interface DescribeGame extends Envelope {
+export interface DescribeGame extends Envelope, BasedOn {
   readonly type: "describeGame";
   readonly gameId: GameId;
   readonly text: string;
@@ -28,7 +29,7 @@ export const describeGame: Declaration<DescribeGame, Changed> = {
   type: "describeGame",
   since: SINCE.descriptions,
   actor: "any",
-  body: fieldsOf({ gameId, text: text(DESCRIPTION_MAX), add: optional(flag) }),
+  body: fieldsOf({ gameId, text: text(DESCRIPTION_MAX), add: optional(flag), basedOn }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,

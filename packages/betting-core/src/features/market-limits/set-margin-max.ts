@@ -13,9 +13,10 @@ import type { GameRecord } from "../../kernel/games/game-record.ts";
 import { limitOf, setPricing } from "../../kernel/games/margin.ts";
 import { oddsChanged } from "../../kernel/games/odds-changed.ts";
 import { fixtureStateOf, isOver } from "../fixtures/fixtures-table.ts";
+import { type BasedOn, basedOn } from "../edits/based-on.ts";
 
 /** Sets `marginMax`. A fixture keeps it, and gives it to later markets that name no margin. */
-export interface SetMarginMax extends Envelope {
+export interface SetMarginMax extends Envelope, BasedOn {
   readonly type: "setMarginMax";
   /** The command names one of these two. */
   readonly gameId?: GameId;
@@ -36,6 +37,7 @@ export const setMarginMax: Declaration<SetMarginMax, Changed> = {
     marginMax: money,
     reason,
     onlyLower: optional(flag),
+    basedOn,
   }),
   keyLifetime: "day",
   isLeaf: true,

@@ -50,6 +50,7 @@ import { modelFacts } from "./set-model.ts";
 import { markSource } from "./source-marks.ts";
 import { followDisputes } from "../stopping/disputed-starts.ts";
 import { type Part, partOf } from "../../kernel/keys/parts.ts";
+import { type BasedOn, basedOn } from "../edits/based-on.ts";
 
 const RESULTS = ["same", "changed", "created"] as const;
 
@@ -59,7 +60,7 @@ export interface MarketRequest extends MarketKind {
 }
 
 /** Creates a fixture, or moves it and opens its new markets. */
-export interface PutFixture extends Envelope, Part, FromFeed {
+export interface PutFixture extends Envelope, BasedOn, Part, FromFeed {
   readonly type: "putFixture";
   /** The sender's own id: the same `ref` is the same fixture. */
   readonly ref: string;
@@ -189,6 +190,7 @@ export const putFixture: Declaration<PutFixture, FixturePut> = {
     ),
     regrouped: added(SINCE.lastListed, flag),
     partOf,
+    basedOn,
   }),
   keyLifetime: "day",
   isLeaf: (_command, { result }) => result !== "same",
@@ -216,6 +218,16 @@ export const putFixture: Declaration<PutFixture, FixturePut> = {
     confirmImport(state, old, command);
     markGuess(state, plan, command);
     markSource(state, fixture.id, command);
+    const round = state.fixtures.get(fixture.id)?.round;
+    // A new round has no row otherwise, so the next edit could not see that it is overtaken.
+    if (command.basedOn !== undefined && round !== old?.round) {
+      const { house } = state.counters;
+      const [before, after] = [
+        { round: old?.round ?? null, house },
+        { round: round ?? null, house },
+      ];
+      state.note("putFixture", { actor, fixtureId: fixture.id, before, after });
+    }
     enterNames(state, fixture.id, command);
     suspendIfSilent(state, fixture.id);
     return referenceOf(plan);

@@ -12,11 +12,12 @@ import { hasPassed } from "../../kernel/games/stops.ts";
 import type { AuditFacts } from "../../kernel/views.ts";
 import { timesOf } from "../fixtures/fixture-life.ts";
 import { holdOn, reopenGame } from "../fixtures/holds.ts";
+import { type BasedOn, basedOn } from "../edits/based-on.ts";
 
 type Times = Pick<GameText, "startsAt" | "closesAt">;
 
 /** Gives a game without a result new times, and opens it if it is closed. */
-export interface RescheduleGame extends Envelope {
+export interface RescheduleGame extends Envelope, BasedOn {
   readonly type: "rescheduleGame";
   readonly gameId: GameId;
   readonly startsAt?: UnixMillis;
@@ -32,7 +33,7 @@ export const rescheduleGame: Declaration<RescheduleGame, GameChanged> = {
   type: "rescheduleGame",
   since: 2,
   actor: "any",
-  body: fieldsOf({ gameId, startsAt: optional(time), closesAt: optional(time), reason }),
+  body: fieldsOf({ gameId, startsAt: optional(time), closesAt: optional(time), reason, basedOn }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,

@@ -10,9 +10,10 @@ import type { AuditFacts } from "../../kernel/views.ts";
 import { amended } from "../fixtures/fixtures-table.ts";
 import { isKit, isShortName, SHORT_NAME_RULE } from "./looks.ts";
 import type { NameRecord } from "./names-table.ts";
+import { type BasedOn, basedOn } from "../edits/based-on.ts";
 
 /** What is left out stays. */
-export interface DescribeTeam extends Envelope {
+export interface DescribeTeam extends Envelope, BasedOn {
   readonly type: "describeTeam";
   readonly teamId: number;
   readonly shortName?: string;
@@ -24,7 +25,7 @@ export const describeTeam: Declaration<DescribeTeam, Changed> = {
   type: "describeTeam",
   since: SINCE.teams,
   actor: "any",
-  body: fieldsOf({ teamId: number, shortName: optional(label), colours: optional(listOf(word)) }),
+  body: fieldsOf({ teamId: number, shortName: optional(label), colours: optional(listOf(word)), basedOn }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,

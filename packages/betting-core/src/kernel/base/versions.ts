@@ -292,6 +292,8 @@ export const SINCE = {
   sites: 10,
   /** A game without a fixture can have a `ref` and a `competition`. */
   questionRefs: 10,
+  /** An edit with `basedOn` is refused if another one has come between. */
+  edits: 10,
 } as const;
 
 /** The format in which a book of each version writes its snapshots. */

@@ -14,8 +14,8 @@ export function hashCommand(
 ): RequestHash {
   if (isBet(command)) return hashBet(hasher, command, key);
   const own = commands.declarationOf(command.type).request?.(command) ?? command;
-  // The first attempt may be from before the upgrade that brought `partOf`.
-  const asked = "partOf" in own ? { ...own, partOf: undefined } : own;
+  // The first attempt may be from before the upgrade that brought `partOf`, and a retry is based on a later reading.
+  const asked = "partOf" in own || "basedOn" in own ? { ...own, partOf: undefined, basedOn: undefined } : own;
   const body = hasher.start(TAG.fingerprint).bytes(writeBody(commands, asked)).finish().low;
   return hashRequest(hasher, command.actor, key, body);
 }

@@ -1,5 +1,6 @@
 // A save that names what its author saw changes only that, and undoes no change of somebody else.
-import { useOfKey } from "@quorumbook/betting-core/internal";
+import type { Applied, BasedOn } from "@quorumbook/betting-core";
+import { SINCE, useOfKey } from "@quorumbook/betting-core/internal";
 import { changedMeanwhile, isGroup, type Seen, valueAt, withValue } from "@quorumbook/server-kit/text";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
@@ -51,12 +52,27 @@ export function refuseChanged({ seen = {}, wanted, current }: Edit<object>, scen
   throw new ProblemError({ code: "changed_meanwhile", detail, facts: { fields } });
 }
 
+/** For a save that does not use `call.submit`. @throws ProblemError that makes `saveEdit` begin again */
+export function throwIfOvertaken({ outcome }: Pick<Applied, "outcome">): void {
+  const refusal = outcome.status === "rejected" ? outcome.rejection : undefined;
+  if (refusal?.code === "invalid_request" && refusal.path === "basedOn")
+    throw invalidField(OVERTAKEN, refusal.message);
+}
+
+const OVERTAKEN = "/basedOn";
+
+function isOvertaken({ refusal }: ProblemError): boolean {
+  const errors = refusal.facts?.["errors"];
+  return Array.isArray(errors) && valueAt(errors[0], "path") === OVERTAKEN;
+}
+
 const lastSaves = new WeakMap<BookServices["gateway"], Promise<unknown>>();
 
 /**
- * Compares, merges and saves. Such saves take turns on a node, so that none comes between another one's comparison and its
- * command. The gateway sends all writes to the leader.
+ * Compares, merges and saves. The book refuses the command if another edit has come between, and the save then begins
+ * again, until its deadline. Saves take turns on a node, which makes that rare, and is all that protects a book of version 9.
  *
+ * @param save must put `basis` into its command
  * @param editOf is called again once this node has applied all earlier writes
  * @throws ProblemError `changed_meanwhile`
  */
@@ -64,24 +80,26 @@ export function saveEdit<Fields extends object, Saved>(
   services: BookServices,
   call: Call,
   editOf: () => Edit<Fields>,
-  save: (fields: Fields) => Promise<Saved>,
+  save: (fields: Fields, basis: BasedOn) => Promise<Saved>,
 ): Promise<Saved> {
   const { archiveAccess, gateway, machine } = services;
   const compared = async (): Promise<Saved> => {
     await gateway.barrier(call.deadline);
+    const basis = machine.book.version < SINCE.edits ? {} : { basedOn: machine.book.index };
     const edit = await archiveAccess.read(editOf);
     const isRetry = [call.asker, { ...call.asker, ...call.keyOfItem(0) }].some(
       (asker) => useOfKey(machine.book, asker)?.status === "accepted",
     );
     if (!isRetry) refuseChanged(edit, sceneOf(services, call));
-    return await save(merged(edit)).catch((error: unknown) => {
+    return await save(merged(edit), basis).catch((error: unknown) => {
+      if (error instanceof ProblemError && isOvertaken(error)) return compared();
       // The retry was merged with newer values than its first attempt.
       const isOtherCommand = error instanceof ProblemError && error.refusal.code === "idempotency_conflict";
       throw isRetry && isOtherCommand ? alreadyDone(false) : error;
     });
   };
   if (valueAt(call.reply.request.body, "ifUnchanged") === undefined)
-    return archiveAccess.read(editOf).then(({ wanted }) => save(wanted));
+    return archiveAccess.read(editOf).then(({ wanted }) => save(wanted, {}));
   const saved = (lastSaves.get(gateway) ?? Promise.resolve()).then(compared, compared);
   lastSaves.set(gateway, saved);
   return saved;

@@ -49,7 +49,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     rules: { refuseImplausibleOdds: true },
     does: "The book refuses odds that no bookmaker would offer, such as those with a misplaced point.",
     prevents: "keeps a typing error in the odds from being paid out.",
-    duty: "If a program sends odds whose chances sum to under 90 % or over 200 %, correct them, or turn this rule off.",
+    duty: "If a program sends odds whose chances sum to under 90 % (with a cashier, 100 %) or over 200 %, correct them, or turn this rule off.",
   },
   {
     name: "oddsLadder",
@@ -144,6 +144,7 @@ export const RECOMMENDED_RULES: readonly Recommendation[] = [
     rules: { linkAccounts: true },
     does: "Exclusions and limits hold for all accounts that share an address, an outside login or a reference.",
     prevents: "keeps an excluded customer from returning with a second account.",
+    duty: "If two people share an address, as a family may, an admin can unlink their accounts.",
   },
   {
     name: "confirmLoosening",

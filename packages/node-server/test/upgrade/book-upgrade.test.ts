@@ -87,6 +87,21 @@ describe("a book of the previous version", () => {
     expect([book.upgrade().report(), book.upgrade().findings()]).toEqual([undefined, []]);
   });
 
+  test("says what the step asks of staff, until it is done", async () => {
+    const book = await bookOf(PREVIOUS_BOOK_VERSION);
+    await book.pass();
+    const notice = book.upgrade().notice();
+    expect(notice[1]).toMatch(
+      new RegExp(`^From version ${BOOK_VERSION}, a market can have several stops.* resume `),
+    );
+    expect(notice.join("\n")).not.toMatch(/withdrawal|second admin/);
+    expect(book.upgrade().report()?.newRules).toEqual(notice);
+    expect(book.upgrade().findings()[0]?.details).toEqual(notice);
+    expect(book.upgrade().notice([book.upgrade().findings()[0]!.id])).toEqual([]);
+    await book.pass(WEEK);
+    expect(book.upgrade().notice()).toEqual([]);
+  });
+
   test("logs nothing while it waits", async () => {
     const book = await bookOf(PREVIOUS_BOOK_VERSION);
     await book.pass();
@@ -190,7 +205,7 @@ describe("a book of the previous version", () => {
     (await book.addMember())();
     book.world.peer = { bookVersionMax: PREVIOUS_BOOK_VERSION };
     await book.pass(WEEK);
-    expect(book.upgrade().report()).toEqual({
+    expect({ ...book.upgrade().report(), newRules: undefined }).toEqual({
       version: BOOK_VERSION,
       waitsFor: ["node2"],
       text: expect.stringContaining("node2 runs an older release"),

@@ -48,7 +48,7 @@ it("an older book gets the rules that protect money in one entry, and keeps its 
       .items.filter(({ action }) => action === "setRules"),
   ).toHaveLength(1);
   expect(((await book.inbox())["newRules"] as string[]).join("\n")).toMatch(
-    /payoutsByClaim: .*ask the provider/,
+    /payoutsByClaim: .*ask the provider.*\n[^]*sure win.*new prices[^]*can go on hold.*release it/,
   );
   await book.setRules({ payoutsByClaim: false });
   const left = ((await book.inbox())["newRules"] as string[]).join("\n");

@@ -152,7 +152,7 @@ const UpgradeAnswer = closed(
     text: Type.String({ description: "The same in words" }),
     newRules: Type.Optional(
       Type.Array(Type.String(), {
-        description: "Sentences on the rules that the book has turned on by itself",
+        description: "Sentences on the rules that the book has got or will get by itself",
       }),
     ),
   },

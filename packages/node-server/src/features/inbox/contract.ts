@@ -105,7 +105,7 @@ const InboxAnswer = closed({
   emergencyStop: Type.Optional(EmergencyStopAnswer),
   newRules: Type.Optional(
     Type.Array(Type.String(), {
-      description: "Sentences on the rules that an upgrade has turned on, and what staff must now do",
+      description: "Sentences on the rules that an upgrade has brought or will bring, and what staff must do",
     }),
   ),
   lateBets: Type.Array(

@@ -119,7 +119,9 @@ export class OneProcess {
       ...words,
       `--${CRASHES_OPTION}=${crashes}`,
     ];
-    replaceProcess(args, { ...THRIFTY_ALLOCATOR, ...THREAD_POOL, ...env, ...this.#call.env });
+    // Unlike `spawn`, `execve` refuses a variable without a value, such as the `PATH` of a room that was given none.
+    const given = Object.fromEntries(Object.entries(this.#call.env).filter(([, text]) => text !== undefined));
+    replaceProcess(args, { ...THRIFTY_ALLOCATOR, ...THREAD_POOL, ...env, ...given });
   }
 }
 

@@ -12,7 +12,7 @@ import { findSubjects, readAll } from "./calls/reads.ts";
 import { timeRoom } from "./calls/room.ts";
 import { Session } from "./calls/routes.ts";
 import { LARGE, PASSES, rowsOf } from "./calls/samples.ts";
-import { ServedBook } from "./calls/served-book.ts";
+import { FIRST_CALM_MS, ServedBook } from "./calls/served-book.ts";
 import { timeSite } from "./calls/site.ts";
 import { untimedRoutes } from "./calls/untimed.ts";
 import { betAndResult, writeAll, writeLast } from "./calls/writes.ts";
@@ -27,8 +27,6 @@ export interface CallsOptions {
 }
 
 const PARTS = ["sportsbook", "club", "backlog", "site", "room", "library"] as const;
-/** A node begins to check its snapshot some seconds after its start. */
-const FIRST_CALM_MS = sized(5_000, 500);
 /** The newest version of the book that the previous release can open. */
 const PEERS_VERSION = 9;
 

@@ -35,8 +35,9 @@ const USERS_PER_CUSTOMER = 10;
 /** The process is calm when it uses less than this share of a core. */
 const CALM_SHARE = sized(0.08, 0.4);
 const CALM_WAIT_MS = 60_000;
+/** A node begins to check its snapshot some seconds after its start. */
+export const FIRST_CALM_MS: number = sized(5_000, 500);
 const SETTINGS = {
-  QUORUMBOOK_NODES: "1",
   QUORUMBOOK_NO_BACKUP: "1",
   QUORUMBOOK_ADMIN_SECOND_FACTOR: "0",
   QUORUMBOOK_ARCHIVE_DAYS: "never",
@@ -67,7 +68,8 @@ export class ServedBook {
   private constructor(main: string, folder: string, port: number) {
     this.folder = folder;
     this.#main = main;
-    this.#env = { HOME: folder, PORT: String(port), QUORUMBOOK_RATE_LIMIT: "0" };
+    // With more nodes, the meter would see only the launcher.
+    this.#env = { HOME: folder, PORT: String(port), QUORUMBOOK_NODES: "1", QUORUMBOOK_RATE_LIMIT: "0" };
   }
 
   /** Gives it that book, an admin and the users. */

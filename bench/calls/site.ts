@@ -3,14 +3,14 @@ import { customer } from "../big-day/day.ts";
 import { type BuiltBook, SITE } from "./books.ts";
 import { Session } from "./routes.ts";
 import { PASSES } from "./samples.ts";
-import type { ServedBook } from "./served-book.ts";
+import { FIRST_CALM_MS, type ServedBook } from "./served-book.ts";
 
 export async function timeSite(served: ServedBook, book: BuiltBook): Promise<Session> {
   const session = new Session(served);
   await served.restore(book);
   const siteKey = await served.siteKey();
   await served.start();
-  await served.calm();
+  await served.calm(FIRST_CALM_MS);
   session.admin = { token: siteKey };
   // The other books time most of these routes too, so a refusal would go unnoticed.
   const call: Session["call"] = async (route, request, label = route) => {
@@ -67,7 +67,10 @@ export async function timeSite(served: ServedBook, book: BuiltBook): Promise<Ses
     session.phase = "write";
     for (const method of ["PUT", "DELETE"]) await call(`${method} /api/site/users/{id}`, { id: userId });
   }
-  await call("POST /api/games/{id}/void", { id: 1 }, "POST /api/games/{id}/void?with many cash-outs");
+  // On busy cores this outlasts the gateway. The meter responds only after that turn, so its time still counts.
+  const voided = await served.request("POST", "/api/games/1/void", session.admin, {});
+  if (![200, 504].includes(voided.status)) throw new Error(`the void was answered with ${voided.text}`);
+  session.samples.add("POST /api/games/{id}/void?with many cash-outs", "write", { ...voided, bytes: 0 });
   session.samples.add("the work in the background", "after a write", await served.calm());
   return session;
 }

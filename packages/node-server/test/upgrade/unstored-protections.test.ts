@@ -22,11 +22,12 @@ async function openRace() {
   const takesBets = async () => (await day.bet("ann", race.result)).status === 201;
   /** The request reaches the log as it does from a node of 2.0.0. @returns a function that retracts it */
   const fileNonRunner = async () => {
-    using _older = vi.spyOn(gateway, "submit").mockImplementation((command) => {
+    const submit = vi.spyOn(gateway, "submit").mockImplementation((command) => {
       const { protects: _protects, ...older } = command as { protects?: unknown };
       return gateway.submitUnwatched(older as never);
     });
     const { body } = await node.post(`${race.path}/withdraw`, { participant: 1, reason: "Lame" }, ADMIN);
+    submit.mockRestore();
     return () => node.call("DELETE", `/api/admin/inbox/${String(body["inboxId"])}`, ADMIN);
   };
   const endStop = () => node.post(`${STOP}/end`, { seenIndex: 1_000_000 }, ADMIN);

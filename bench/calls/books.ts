@@ -184,7 +184,7 @@ function playSite(open: Open, scale: number): Season {
     season.accept({ type: "setSiteUser", userId, action: "signIn", name: `Fan ${userId}` });
     season.accept({ type: "enterPayment", userId, kind: "deposit", amount: DEPOSIT, reference: userId });
   }
-  const question = { type: "createGame", question: "Who wins?", category: "real", isQuestion: true };
+  const question = { type: "createGame", question: "Who wins?", category: "real" };
   for (let gameId = 1; gameId <= QUESTIONS * scale; gameId++) {
     const names = { ref: `question-${gameId}`, competition: `Cup ${gameId % 10}` };
     season.accept({ ...question, ...names, outcomes: ["Yes", "No"], pricing: {} });

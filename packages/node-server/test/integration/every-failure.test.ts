@@ -3,12 +3,12 @@
 import { type Applied, type Command, decodeLogged, SYSTEM, unixMillis } from "@quorumbook/betting-core";
 import { COMMAND_TYPES } from "@quorumbook/betting-core/internal";
 import { expect, test } from "vitest";
-import { createGame } from "../../../betting-core/test/fixtures.ts";
+import { bet, createGame } from "../../../betting-core/test/fixtures.ts";
 import { Life } from "../../../betting-core/test/properties/replicas/life.ts";
 import { Random } from "../../../betting-core/test/support/random.ts";
 import { randomCommand } from "../../../betting-core/test/support/random-command.ts";
 import { LogError } from "../../src/replication/log/replicated-log.ts";
-import { BuggyLogs, WAIT_MS } from "./support/buggy-logs.ts";
+import { BuggyLogs, deposit, WAIT_MS } from "./support/buggy-logs.ts";
 
 /** A book cannot go on without these, so their failure stops its nodes. */
 const NEEDED: readonly string[] = ["openBook", "nameBook"];
@@ -77,9 +77,12 @@ test.each([1, 3])(
       await submit(command);
     }
 
-    for (const { bytes, at } of entries) {
+    for (const [place, { bytes, at }] of entries.entries()) {
       now = Math.max(now, at);
       await submit(decodeLogged(bytes) as Command);
+      // Only a bet that is taken can throw, and the life may have none. The new book still takes any.
+      if (place === 0)
+        for (const command of [createGame(), deposit("alice", 1_000), bet()]) await submit(command);
     }
     // The life may have stopped payouts, and then no withdrawal would reach its rule.
     for (const { index } of machine.book.freezes())

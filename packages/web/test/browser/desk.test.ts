@@ -2,7 +2,7 @@
 // A match day from an empty book, as traders and support run it.
 import { readFile } from "node:fs/promises";
 import type { BetPlaced, Fixture, FixtureDetail, Game, Page as Listed, User } from "@quorumbook/client";
-import { testFetch } from "@quorumbook/test-support";
+import { testFetch, unscrambled } from "@quorumbook/test-support";
 import type { Locator, Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
@@ -485,7 +485,7 @@ test("the exported audit log has every entry, and a mark for UTF-8", async () =>
   const items = await entries();
   expect(items.length).toBeGreaterThan(100);
   await expect.poll(async () => (await exported()).trimEnd().split("\r\n")).toHaveLength(items.length + 1);
-  expect(await exported()).toMatch(/^\uFEFFindex,at,.*Köln spielt später.*openBook/s);
+  expect(unscrambled(await exported())).toMatch(/^\uFEFFindex,at,.*Köln spielt später.*openBook/s);
 });
 
 test("a row that differs from a typed start waits, until the admin keeps the book's", async () => {

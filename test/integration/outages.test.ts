@@ -229,10 +229,15 @@ test("an operator on the machine suspends every market without auth-server", asy
     const { json } = await runProgram(["suspend", "--all", "--here", "--reason", "Fire", "--json"], each);
     expect(json).toEqual([{ fixtures: 210, games: [game.json.id], isLasting: true }]);
   }
-  expect(await open()).toBe(0);
+  // Bets are refused at once, and the markets then show the stop in steps.
+  for (const gameId of [1, 210]) {
+    const bet = { gameId, outcome: "opt1", stake: 100, odds: 1.95 };
+    expect((await call(`${node.url}/api/bets`, ann, bet)).json.code).toBe("betting_closed");
+  }
+  await expect.poll(open).toBe(0);
   expect((await call(`${node.url}/api/games/${game.json.id}`)).json.reason).toBe("Fire");
   await runProgram(["resume", "--all", "--url", node.url], { QUORUMBOOK_TOKEN: chief });
-  expect(await open()).toBe(200);
+  await expect.poll(open).toBe(200);
 
   await node.stop();
   expect(existsSync(join(dataDir, "brake.json"))).toBe(false);

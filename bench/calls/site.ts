@@ -67,9 +67,8 @@ export async function timeSite(served: ServedBook, book: BuiltBook): Promise<Ses
     session.phase = "write";
     for (const method of ["PUT", "DELETE"]) await call(`${method} /api/site/users/{id}`, { id: userId });
   }
-  // On busy cores this outlasts the gateway. The meter responds only after that turn, so its time still counts.
   const voided = await served.request("POST", "/api/games/1/void", session.admin, {});
-  if (![200, 504].includes(voided.status)) throw new Error(`the void was answered with ${voided.text}`);
+  if (voided.status !== 200) throw new Error(`the void was answered with ${voided.text}`);
   session.samples.add("POST /api/games/{id}/void?with many cash-outs", "write", { ...voided, bytes: 0 });
   session.samples.add("the work in the background", "after a write", await served.calm());
   return session;

@@ -30,10 +30,12 @@ export async function startVariant(settings: Environment): Promise<System> {
 
 /** Limits read rows of the last month as a command is applied. With those in files, no node may lack a file. */
 function shareOneArchive(dataDir: string): void {
+  const nodes = readdirSync(dataDir).filter((name) => /^node\d+$/.test(name));
+  // A single node has every file, and may have written its first one already.
+  if (nodes.length === 1) return;
   const shared = join(dataDir, "archive");
   mkdirSync(shared);
-  for (const node of readdirSync(dataDir).filter((name) => /^node\d+$/.test(name)))
-    symlinkSync(shared, join(dataDir, node, "archive"));
+  for (const node of nodes) symlinkSync(shared, join(dataDir, node, "archive"));
 }
 
 /** Waits until all nodes report a digest at the same index, and then compares the digests. */

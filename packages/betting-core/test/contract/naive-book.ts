@@ -215,8 +215,8 @@ export class NaiveBook {
     }
     if (command.type === "suspendGame") market.stop("suspended", true);
     if (command.type === "closeGame" && market.grades === undefined) market.stop("closed", true);
-    if (command.type === "resumeGame" || (command.type === "rescheduleGame" && market.status === "closed"))
-      market.open();
+    if (command.type === "resumeGame") market.open();
+    if (command.type === "rescheduleGame" && market.status === "closed") market.reopen();
     if (command.type === "settleGame" || command.type === "resettleGame")
       market.settle(gradesOf(command, market), true);
     if (command.type === "voidGame") {
@@ -356,7 +356,7 @@ function gradesOf(
 
 function changeFixture({ to }: CommandOf<"changeFixture">, markets: readonly NaiveMarket[]): string {
   for (const market of markets) {
-    if (market.status === "suspended" || to === "suspended") market.stoppedByFixture = to === "suspended";
+    market.stoppedByFixture = to === "suspended";
     if (to === "suspended" && market.status === "open") market.stop(to, false);
     if (to === "open" && market.status === "suspended" && !market.stoppedByHand) market.open();
   }

@@ -108,6 +108,13 @@ export class NaiveMarket {
     this.stoppedByHand = this.stoppedByFixture = false;
   }
 
+  /** New times end a closing, but not the fixture's suspension. */
+  reopen(): void {
+    const { stoppedByFixture } = this;
+    this.open();
+    if (stoppedByFixture) Object.assign(this, { status: "suspended", stoppedByFixture });
+  }
+
   outdate(): void {
     this.isStale = true;
     if (this.status === "open") this.stop("suspended", false);

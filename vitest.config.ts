@@ -102,7 +102,11 @@ export default defineConfig({
             "packages/node-server/test/http/requests.test.ts",
             // This archives by itself. It also needs a recalled match to stay in memory, as it does on a node.
             "packages/node-server/test/inbox/summaries.test.ts",
-            // The book finds a rival save in the audit rows of the last seconds, and a node archives only rows that are days old.
+            // This too needs a recalled match to stay in memory until its request is filed.
+            "packages/node-server/test/inbox/waiting-protects.test.ts",
+            // This compares a digest with a stored one.
+            "packages/betting-core/test/site-book/site-book.test.ts",
+            // The book finds a rival save in the audit rows of the last seconds. A node archives only rows that are days old.
             "packages/node-server/test/inbox/side-by-side.test.ts",
             // This expects entries to leave the digest alone.
             "packages/betting-core/test/restores/log-position.test.ts",

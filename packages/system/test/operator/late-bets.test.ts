@@ -40,6 +40,7 @@ test("two admins void the single, the leg and the cash-out at a cancelled goal",
   expect(String((await run(line, "tina", "trader")).error)).toContain("Only admins");
   const asked = String((await run(line)).error);
   const [approval] = /--approval \S+/.exec(asked) ?? [];
+  expect(String((await run(line)).error)).toContain("waits in the inbox. Have it approved");
   expect(await run(`${line} ${approval}`, "bob"), asked).toMatchObject({
     error: undefined,
     out: expect.stringContaining("Voided: 1 bets, 1 legs, 1 cash-outs"),

@@ -33,6 +33,7 @@ interface Options extends PreviewOptions {
   readonly reason: string;
   readonly publicReason?: string;
   readonly force?: true;
+  readonly approval?: readonly string[];
 }
 
 export function lateBetsCommand(program: Command, onDesk: OnDesk): void {
@@ -101,11 +102,7 @@ async function voidLateBets({ desk, output }: Context, ref: string, options: Opt
   );
 }
 
-async function reversedSpanOf(
-  desk: Desk,
-  { id }: Fixture,
-  { goal, card, fell, publicReason = AT_FALSE_STATE }: Options,
-) {
+async function reversedSpanOf(desk: Desk, { id }: Fixture, { goal, card, fell, approval }: Options) {
   if ((goal ?? card ?? fell) !== undefined)
     throw new CommandError("--reversal takes no --goal, --card or --fell");
   const { lateBets, approvals } = await desk.ask((commands) =>
@@ -116,13 +113,16 @@ async function reversedSpanOf(
     // While its void waits for a second admin, the inbox lists that request in place of the item.
     const asked = approvals.findLast(
       ({ state, path, body }) =>
-        state === "open" &&
-        path.startsWith(`/api/fixtures/${id}/void-bets`) &&
-        body["publicReason"] === publicReason,
+        state === "open" && path.startsWith(`/api/fixtures/${id}/void-bets`) && body["inSlices"] === true,
     );
     if (asked === undefined)
       throw new CommandError(
         "your inbox lists no bets at a false score for this match. Only admins see them",
+      );
+    // That request may be about other late bets. An approval covers its whole body, so it fits only the right one.
+    if (approval === undefined)
+      throw new CommandError(
+        `request ${asked.id} to void bets of this match waits in the inbox. Have it approved or declined first`,
       );
     return { from: String(asked.body["from"]), until: String(asked.body["until"]), inSlices: true as const };
   }
